@@ -3,6 +3,7 @@ package quorumbook.repl.command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import quorumbook.labs.cluster.ClusterException;
@@ -27,7 +28,8 @@ public final class Dialogue implements Conversation {
     private final Completing completing;
     private final Predicate<Command> allowed;
     private volatile Optional<Thread> busy = Optional.empty();
-    private volatile boolean interrupted;
+    /** How often Ctrl-C was pressed: a line, and each script around it, compares with what it was when it began. */
+    private final AtomicInteger interrupts = new AtomicInteger();
 
     public Dialogue(Desk desk) {
         this(desk, any -> true);
@@ -136,10 +138,10 @@ public final class Dialogue implements Conversation {
     }
 
     private boolean java(String input) {
-        interrupted = false;
+        int before = interrupts.get();
         long begun = System.nanoTime();
         boolean worked = desk.languages().java(input);
-        if (interrupted) {
+        if (interrupts.get() != before) {
             desk.typed().stopped(Duration.ofNanos(System.nanoTime() - begun));
         }
         return worked;
@@ -195,10 +197,15 @@ public final class Dialogue implements Conversation {
         return turn;
     }
 
-    /** Runs each input of a script; comes to failed if one of them failed. */
+    /** Runs each input of a script, up to Ctrl-C; comes to failed if one of them failed. */
     private Turn script(String text) {
+        int before = interrupts.get();
         Turn turn = Turn.DONE;
         for (String input : Script.inputs(text, this)) {
+            if (interrupts.get() != before) {
+                desk.screen().show(Page.of(Span.warning("The lines after that were not run.")));
+                return Turn.FAILED;
+            }
             Turn each = submit(input);
             if (each == Turn.LEAVE) {
                 return each;
@@ -210,7 +217,7 @@ public final class Dialogue implements Conversation {
 
     @Override
     public void interrupt() {
-        interrupted = true;
+        interrupts.incrementAndGet();
         if (!desk.languages().interrupt()) {
             busy.ifPresent(Thread::interrupt);
         }

@@ -2,11 +2,16 @@ package quorumbook.repl.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.await.Eventually;
 import quorumbook.repl.desk.Conversation.Language;
 import quorumbook.repl.desk.Conversation.Turn;
 import quorumbook.repl.page.Page;
@@ -153,12 +158,28 @@ class DialogueTest extends AtADesk {
 
     @Test
     void aScriptRunsWhatItHolds() throws Exception {
-        Path file = java.nio.file.Files.writeString(
+        Path file = Files.writeString(
                 folder.resolve("a.jsh"), "// a comment\n\nint twice(int x) {\n  return 2 * x;\n}\ntwice(21)\n");
         assertThat(dialogue.submit("/open " + file)).isEqualTo(Turn.DONE);
         assertThat(screen.text()).contains("42");
         assertThat(dialogue.submit("/open nowhere.jsh")).isEqualTo(Turn.FAILED);
         assertThat(screen.text()).contains("There is no file nowhere.jsh.");
+    }
+
+    @Test
+    void ctrlCStopsAScriptAndNotOnlyOneOfItsLines() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("a.jsh"), "{ System.out.println(\"asleep\"); Thread.sleep(600_000); }\n6 * 7\n");
+        CompletableFuture<Turn> running = CompletableFuture.supplyAsync(() -> dialogue.submit("/open " + file));
+        assertThat(Eventually.holds(Duration.ofMinutes(1), () -> screen.text().contains("asleep")))
+                .isTrue();
+
+        dialogue.interrupt();
+
+        assertThat(running.get(1, TimeUnit.MINUTES)).isEqualTo(Turn.FAILED);
+        assertThat(screen.text()).contains("The lines after that were not run.").doesNotContain("==> 42");
+        assertThat(dialogue.submit("/open " + Files.writeString(file, "6 * 7\n")))
+                .isEqualTo(Turn.DONE);
     }
 
     @ParameterizedTest
