@@ -1,5 +1,8 @@
 package quorumbook.answers.attack;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -8,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import quorumbook.answers.attack.Need.Degree;
 import quorumbook.answers.attack.Sample.Standing;
 import quorumbook.labs.Bench;
@@ -23,6 +27,9 @@ import quorumbook.labs.history.History;
 
 /** Takes each clause out of a lab's checks, both ways, and lets them judge every sample. */
 public final class Attack {
+    /** Checks rest on them, so their clauses are the checks' own. */
+    private static final String INVARIANTS = "quorumbook.labs.history.invariant";
+
     private final Lab lab;
     private final List<JudgeSources.Found> clauses;
     private final List<Judged> judged = new ArrayList<>();
@@ -90,12 +97,15 @@ public final class Attack {
         clauses.forEach(clause -> reaching.add(new TreeSet<>()));
     }
 
-    /** Prepares the attack on a lab whose source lies in {@code sources}; answers and their doubts are judged once as they are. */
+    /** Prepares the attack on a lab whose source lies under {@code sources}; answers and their doubts are judged once as they are. */
     public static Attack on(Lab lab, Path sources, List<Sample> answers) {
-        Path folder = sources.resolve(lab.getClass().getPackageName().replace('.', '/'));
+        List<Path> files = Stream.of(lab.getClass().getPackageName(), INVARIANTS)
+                .map(name -> sources.resolve(name.replace('.', '/')))
+                .flatMap(Attack::javaFiles)
+                .toList();
         List<JudgeSources.Found> clauses =
-                JudgeSources.clauses(folder, lab.getClass().getName());
-        Attack attack = new Attack(Compiled.with(clauses, folder).twin(lab), clauses);
+                JudgeSources.clauses(files, lab.getClass().getName());
+        Attack attack = new Attack(Compiled.with(clauses, files).twin(lab), clauses);
         answers.forEach(attack::judge);
         // In another runtime an answer leaves the same doubts.
         Set<String> doubted = new HashSet<>();
@@ -103,6 +113,18 @@ public final class Attack {
                 .filter(answer -> doubted.add(answer.name()))
                 .forEach(answer -> Doubts.about(answer).forEach(doubt -> attack.doubt(answer, doubt)));
         return attack;
+    }
+
+    /** None where there is no such package. */
+    private static Stream<Path> javaFiles(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return Stream.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(".java")).sorted().toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the sources in " + folder, e);
+        }
     }
 
     private void doubt(Sample answer, Sample doubt) {
@@ -232,10 +254,12 @@ public final class Attack {
                 changed);
     }
 
+    /** Of the checks whose turn it was not: the others have just been asked, and said what they had said before. */
     private Need differenceAlone(int clause, Judged due) {
         List<Check> checks = lab.checks();
         for (int each = 0; each < checks.size(); each++) {
-            if (!reaching.get(clause).contains(checks.get(each).id())) {
+            if (due.report().judged().get(each).verdict().outcome() != Outcome.SKIPPED
+                    || !reaching.get(clause).contains(checks.get(each).id())) {
                 continue;
             }
             Verdict was = due.alone().get(each);

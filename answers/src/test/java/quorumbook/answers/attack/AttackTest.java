@@ -49,7 +49,7 @@ class AttackTest {
         assertThat(without("first.get().equals(\"1\")", true))
                 .extracting(Need::degree, Need::sample)
                 .containsExactly(Degree.WRONG_PASSES, "another");
-        assertThat(without("history.noted(\"second\").isPresent()", true))
+        assertThat(without("history.noted(note).isPresent()", true))
                 .extracting(Need::degree, Need::sample)
                 .containsExactly(Degree.WRONG_PASSES, "one-alone");
     }

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -24,7 +23,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import quorumbook.labs.Lab;
 
-/** A package compiled anew with a {@link Switch} around each clause, in memory, beside the package as it is. */
+/** Sources compiled anew with a {@link Switch} around each clause, in memory, beside the classes as they are. */
 final class Compiled extends ClassLoader {
     private final Map<String, byte[]> classes;
 
@@ -38,20 +37,18 @@ final class Compiled extends ClassLoader {
         return List.of("-proc:none", "-nowarn", "-classpath", tests);
     }
 
-    /** Compiles the folder's sources; the n-th clause asks the switch under the number n. */
-    static Compiled with(List<JudgeSources.Found> clauses, Path folder) {
+    /** The n-th clause asks the switch under the number n. */
+    static Compiled with(List<JudgeSources.Found> clauses, List<Path> files) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         Map<String, ByteArrayOutputStream> written = new HashMap<>();
         StringWriter complaints = new StringWriter();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-                JavaFileManager memory = new Memory(files, written);
-                Stream<Path> listed = Files.list(folder)) {
-            List<JavaFileObject> sources = listed.filter(file -> file.toString().endsWith(".java"))
-                    .map(file -> source(file, clauses))
-                    .toList();
+        try (StandardJavaFileManager standard = compiler.getStandardFileManager(null, null, null);
+                JavaFileManager memory = new Memory(standard, written)) {
+            List<JavaFileObject> sources =
+                    files.stream().map(file -> source(file, clauses)).toList();
             if (!compiler.getTask(complaints, memory, null, options(), null, sources)
                     .call()) {
-                throw new IllegalStateException("The clauses of " + folder + " cannot be taken out:\n" + complaints);
+                throw new IllegalStateException("The clauses cannot be taken out:\n" + complaints);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -110,7 +107,7 @@ final class Compiled extends ClassLoader {
         }
     }
 
-    /** The package's own classes come from here, whoever asks. */
+    /** These classes come from here, whoever asks. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {

@@ -16,7 +16,6 @@ import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.VariableElement;
@@ -39,8 +37,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The source files of one package of labs: finds what a lab's checks can call, and every clause in it. Conditions of loops
- * are no clauses: taken out, a loop would not end.
+ * The source files of a lab's package and of what its checks rest on: finds what they can call, and every clause in
+ * it. Conditions of loops are no clauses: taken out, a loop would not end.
  */
 final class JudgeSources {
     private final Trees trees;
@@ -56,13 +54,9 @@ final class JudgeSources {
     record Found(Clause clause, Path file, long start, long end) {}
 
     /** The clauses that the checks of {@code lab} can come to, in the order of files and lines. */
-    static List<Found> clauses(Path folder, String lab) {
+    static List<Found> clauses(List<Path> sources, String lab) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-                Stream<Path> listed = Files.list(folder)) {
-            List<Path> sources = listed.filter(file -> file.toString().endsWith(".java"))
-                    .sorted()
-                    .toList();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             JavacTask task = (JavacTask) compiler.getTask(
                     null, files, null, Compiled.options(), null, files.getJavaFileObjectsFromPaths(sources));
             JudgeSources judges = new JudgeSources(Trees.instance(task));
@@ -71,7 +65,7 @@ final class JudgeSources {
             units.forEach(judges::index);
             return judges.reachable(lab);
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the sources in " + folder, e);
+            throw new UncheckedIOException("Cannot read the sources of " + lab, e);
         }
     }
 
@@ -122,6 +116,7 @@ final class JudgeSources {
             @Override
             public Void visitNewClass(NewClassTree creation, Void unused) {
                 note();
+                called.addAll(overriding(trees.getElement(getCurrentPath()).getEnclosingElement()));
                 return super.visitNewClass(creation, null);
             }
 
@@ -132,6 +127,13 @@ final class JudgeSources {
             }
         }.scan(method, null);
         return called;
+    }
+
+    /** Who is given an object calls these through an interface, as an invariant's {@code judge} calls its {@code look}. */
+    private static List<? extends Element> overriding(Element type) {
+        return type.getEnclosedElements().stream()
+                .filter(member -> member.getAnnotation(Override.class) != null)
+                .toList();
     }
 
     private List<Found> in(TreePath method) {

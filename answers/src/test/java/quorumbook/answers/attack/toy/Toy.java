@@ -2,6 +2,7 @@ package quorumbook.answers.attack.toy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
@@ -44,17 +45,22 @@ public final class Toy implements Lab {
         if (first.isEmpty()) {
             return Verdict.unknown("nobody noted anything", "/check again");
         }
+        Predicate<History> second = new Has("second");
         boolean right =
-                first.get().equals("1") && isThere(history) && first.get().length() < 9;
+                first.get().equals("1") && second.test(history) && first.get().length() < 9;
         return right ? Verdict.pass("two notes") : Verdict.fail("two notes", "others", "/check");
     }
 
-    private static boolean isThere(History history) {
-        for (int times = 0; times < 1; times++) {
-            if (history.noted("second").isPresent()) {
-                return true;
+    /** Is asked through an interface, as an invariant is. */
+    private record Has(String note) implements Predicate<History> {
+        @Override
+        public boolean test(History history) {
+            for (int times = 0; times < 1; times++) {
+                if (history.noted(note).isPresent()) {
+                    return true;
+                }
             }
+            return false;
         }
-        return false;
     }
 }

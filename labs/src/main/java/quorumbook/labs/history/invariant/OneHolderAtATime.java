@@ -84,9 +84,7 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
         }
 
         private Optional<Judgement> act(String client, String what, int index) {
-            Optional<String> other = holders.keySet().stream()
-                    .filter(holder -> !holder.equals(client))
-                    .findFirst();
+            Optional<String> other = holders.keySet().stream().findFirst();
             if (overtaken.containsKey(client)) {
                 return Optional.of(broken(
                         client + " " + what + " it after another had acquired it",

@@ -66,6 +66,36 @@ class HoldersTest {
         }
 
         @Test
+        void holdsWhenAHolderAcquiresAgain() {
+            story.acquired("a").acquired("a").released("a").acquired("b");
+
+            holds(one, story);
+        }
+
+        @Test
+        void isBrokenByAHolderWhoAcquiresAgainAfterAnother() {
+            story.acquired("a").acquired("b").acquired("a").gone("a").gone("b");
+
+            broken(one, story, "a acquired it after another had acquired it", 1, 2);
+        }
+
+        @Test
+        void holdsWhenOneWhoHasLostItGivesItBack() {
+            story.acquired("a").gone("a").acquired("b").released("a");
+
+            holds(one, story);
+        }
+
+        @Test
+        void looksAtItsOwnResourceAlone() {
+            story.acquired("a");
+            story.about("other").acquired("b").used("b").released("a");
+            story.about("lock").acquired("c");
+
+            broken(one, story, "a had not given it back when another acquired it", 0, 4);
+        }
+
+        @Test
         void cannotTellFromOneHolder() {
             story.acquired("a").released("a").acquired("a").released("a");
 
@@ -110,6 +140,41 @@ class HoldersTest {
             story.queued("a", 1).queued("b", 2).queued("c", 3).acquired("b").gone("a");
 
             cannotTell(first, story, "a was passed over");
+        }
+
+        @Test
+        void isBrokenWhenOneWhoWasPassedGoesOnlyAfterItsTurn() {
+            story.queued("a", 1)
+                    .queued("b", 2)
+                    .acquired("b")
+                    .gone("b")
+                    .acquired("a")
+                    .gone("a");
+
+            broken(first, story, "b acquired with place 2", 0, 2);
+        }
+
+        @Test
+        void cannotTellHoweverManyPassOneWhoIsGone() {
+            story.queued("a", 1).queued("b", 2).queued("c", 3);
+            story.acquired("b").acquired("c").gone("a");
+
+            cannotTell(first, story, "a was passed over");
+        }
+
+        @Test
+        void anEarlierDoubtDoesNotExcuseOneWhoPassesAnother() {
+            story.acquired("c").queued("a", 1).queued("b", 2).acquired("b");
+
+            broken(first, story, "b acquired with place 2", 1, 3);
+        }
+
+        @Test
+        void looksAtItsOwnQueueAlone() {
+            story.about("other").queued("c", 0);
+            story.about("lock").queued("a", 1).queued("b", 2).acquired("a");
+
+            holds(first, story);
         }
 
         @Test

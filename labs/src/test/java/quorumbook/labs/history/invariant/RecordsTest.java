@@ -6,6 +6,7 @@ import static quorumbook.labs.history.invariant.Judged.holds;
 import static quorumbook.labs.history.invariant.Story.TOPIC;
 import static quorumbook.labs.history.invariant.Story.send;
 
+import java.time.Instant;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,34 @@ class RecordsTest {
             story.ok(send("a")).ok(send("b")).unknown(send("a")).log("a", "b");
 
             cannotTell(kept, story, "sent twice");
+        }
+
+        @Test
+        void holdsWhenTheTwinOfARecordWasRefused() {
+            story.ok(send("a")).ok(send("b")).failed(send("a")).log("a", "b");
+
+            holds(kept, story);
+        }
+
+        @Test
+        void tellsTwinsApartByTheirOffsets() {
+            story.ok(send("a"), at(0)).ok(send("b")).unknown(send("a")).log("a", "b");
+
+            holds(kept, story);
+        }
+
+        @Test
+        void missesNothingThatWasAcknowledgedAfterTheLook() {
+            story.ok(send("a")).ok(send("b")).log("a", "b").ok(send("c"));
+
+            holds(kept, story);
+        }
+
+        @Test
+        void missesNothingThatWasAcknowledgedWhileItLooked() {
+            story.ok(send("a")).ok(send("b")).log(Instant.EPOCH);
+
+            cannotTell(kept, story, "only 0");
         }
 
         @Test

@@ -25,6 +25,7 @@ final class Story {
     static final String CLIENT = "client 1";
 
     private final Journal journal = new Journal(new Given(1, Map.of()), SteadyClock.start());
+    private String resource = "lock";
 
     History told() {
         return journal.history();
@@ -80,11 +81,15 @@ final class Story {
 
     /** What partition 0 holds from offset 0 on. */
     Story log(String... values) {
+        return log(Instant.MAX, values);
+    }
+
+    Story log(Instant at, String... values) {
         List<Event.LogEntry> entries = new ArrayList<>();
         for (String value : values) {
             entries.add(new Event.LogEntry(0, entries.size(), Optional.of("k"), value));
         }
-        journal.note(now -> new Event.LogSeen(now, TOPIC, entries));
+        journal.note(now -> new Event.LogSeen(at.equals(Instant.MAX) ? now : at, TOPIC, entries));
         return this;
     }
 
@@ -93,23 +98,29 @@ final class Story {
         return this;
     }
 
+    /** What is queued for, acquired, used and released from here on. */
+    Story about(String other) {
+        resource = other;
+        return this;
+    }
+
     Story queued(String client, long place) {
-        journal.note(now -> new Event.Queued(now, client, "lock", place));
+        journal.note(now -> new Event.Queued(now, client, resource, place));
         return this;
     }
 
     Story acquired(String client) {
-        journal.note(now -> new Event.Acquired(now, client, "lock"));
+        journal.note(now -> new Event.Acquired(now, client, resource));
         return this;
     }
 
     Story used(String client) {
-        journal.note(now -> new Event.Used(now, client, "lock"));
+        journal.note(now -> new Event.Used(now, client, resource));
         return this;
     }
 
     Story released(String client) {
-        journal.note(now -> new Event.Released(now, client, "lock"));
+        journal.note(now -> new Event.Released(now, client, resource));
         return this;
     }
 
