@@ -51,6 +51,9 @@ public final class Comparison {
         }
         for (Lab lab : Catalogue.labs()) {
             contests.add(new Checks(program, book, lab));
+            if (lab.floor().isNone()) {
+                contests.add(new Saves(program, book, lab));
+            }
         }
         for (Lab lab : Catalogue.labs()) {
             if (Grades.keepsServers(lab)) {
