@@ -16,6 +16,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.cluster.ready.Readiness;
 
 /**
  * A second cluster, brought up in the background while the first one is in use and can be of no use for another attempt. At
@@ -108,7 +109,7 @@ final class Spare implements AutoCloseable {
             return false;
         }
         try {
-            cluster.awaitReady(STILL_READY, Progress.silent());
+            Readiness.confirm(cluster, STILL_READY);
             return true;
         } catch (ClusterException e) {
             LOG.debug("the spare does not serve any more", e);

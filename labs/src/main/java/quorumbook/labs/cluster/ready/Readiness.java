@@ -37,10 +37,20 @@ public final class Readiness {
 
     /** See {@link Cluster#awaitReady}. */
     public static void await(Cluster cluster, Duration deadline, Progress progress) {
-        new Readiness(cluster, deadline, progress).await();
+        new Readiness(cluster, deadline, progress).await(true);
     }
 
-    private void await() {
+    /**
+     * For a cluster that was ready and that nobody has used since: ZooKeeper still serves, and every broker is still registered.
+     * No record is written again, which takes young brokers a second.
+     *
+     * @throws ClusterException if that is not so by the deadline
+     */
+    public static void confirm(Cluster cluster, Duration deadline) {
+        new Readiness(cluster, deadline, Progress.silent()).await(false);
+    }
+
+    private void await(boolean writing) {
         until(Ready::new); // nobody has died yet
         List<NodeSpec> zooKeepers = running(Kind.ZK);
         List<NodeSpec> kafkas = running(Kind.KAFKA, Kind.CONTROLLER);
@@ -53,8 +63,10 @@ public final class Readiness {
             until(() -> KafkaReadiness.open(cluster, kafkas));
             try (KafkaReadiness kafka = new KafkaReadiness(cluster, kafkas)) {
                 until(kafka::registered);
-                until(kafka::writable);
-                until(kafka::tidy);
+                if (writing) {
+                    until(kafka::writable);
+                    until(kafka::tidy);
+                }
             }
         }
     }
