@@ -175,9 +175,16 @@ public final class Bench implements AutoCloseable {
         }
     }
 
+    /**
+     * A standalone server that is called in the moment before it has its database neither answers nor hangs up (3.9.5: {@code
+     * ZooKeeperServer.removeCnxn} throws). A client gives each address its share of the session's time-out, so one that is named
+     * thrice is called again while the session lives, and while we wait.
+     */
     private ZooKeeper openZooKeeper() {
+        String servers = cluster.connectString();
+        String addresses = servers.contains(",") ? servers : String.join(",", servers, servers, servers);
         try {
-            return new ZooKeeper(cluster.connectString(), (int) PATIENCE.toMillis(), event -> {});
+            return new ZooKeeper(addresses, (int) PATIENCE.toMillis(), event -> {});
         } catch (IOException e) {
             throw new ClusterException("Cannot open a ZooKeeper client to " + cluster.connectString(), e);
         }

@@ -25,6 +25,7 @@ final class EmptyTree {
     private static final String ROOT = "/";
     private static final List<String> OWN = List.of(ROOT, SYSTEM, QUOTA);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration RECONNECTING = Duration.ofSeconds(10);
     private static final Duration ANSWER = Duration.ofMillis(500);
 
     /** As a new server counts: the root under its two names, /zookeeper, its config and its quota. */
@@ -50,7 +51,7 @@ final class EmptyTree {
     /** Our connection may be to a server that was killed and runs again, and nobody has told us yet. */
     private static List<String> children(ZooKeeper client) throws InterruptedException, NotEmptyException {
         Eventually.Sight<List<String>> children =
-                Eventually.look(PATIENCE, () -> client.getChildren(ROOT, false), seen -> true);
+                Eventually.look(RECONNECTING, () -> client.getChildren(ROOT, false), seen -> true);
         if (!children.satisfied()) {
             throw new NotEmptyException(
                     "the tree could not be read: " + children.failure().orElseThrow());

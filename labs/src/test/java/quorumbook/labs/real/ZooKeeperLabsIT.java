@@ -9,11 +9,17 @@ import static org.apache.zookeeper.ZooDefs.Ids.ANYONE_ID_UNSAFE;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -27,11 +33,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
@@ -97,6 +105,35 @@ class ZooKeeperLabsIT {
         ZKUtil.deleteRecursive(zk, given.value("root") + "/" + given.value("old"));
 
         assertThat(attempt.check().outcome()).isEqualTo(Outcome.PASS);
+    }
+
+    /** As a server that is called in the first moment of its start. */
+    @Test
+    void aServerThatNeitherAnswersNorHangsUpIsCalledAgainBeforeWeGiveUp() throws Exception {
+        Given given = begin(new Tree()).given();
+        try (ServerSocket mute = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+                Bench bench = new Bench(reachedAt(mute.getLocalPort()), given, Clock.systemUTC())) {
+            mute.setSoTimeout(30_000);
+            FutureTask<ZooKeeper> waiting = new FutureTask<>(bench::zooKeeper);
+            new Thread(waiting).start();
+            try (Socket first = mute.accept();
+                    Socket second = mute.accept()) {
+                assertThat(waiting)
+                        .as("the wait, after %s and %s", first, second)
+                        .isNotDone();
+            } finally {
+                waiting.cancel(true);
+            }
+        }
+    }
+
+    private static Cluster reachedAt(int port) {
+        return (Cluster) Proxy.newProxyInstance(
+                Cluster.class.getClassLoader(),
+                new Class<?>[] {Cluster.class},
+                (proxy, method, arguments) -> method.getName().equals("connectString")
+                        ? "127.0.0.1:" + port
+                        : method.invoke(servers.cluster(), arguments));
     }
 
     @Test
