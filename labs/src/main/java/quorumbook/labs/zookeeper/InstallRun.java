@@ -10,8 +10,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -161,13 +166,30 @@ final class InstallRun {
                 .orElse(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1));
     }
 
-    /** Each server is asked itself: what one says, another may not know. */
-    private void askMembers() throws InterruptedException, KeeperException, IOException {
-        for (NodeId server : Plan.SERVERS) {
-            try (ZooKeeper client = connect(cluster.client(server).toString())) {
-                byte[] config = client.getConfig(false, new Stat());
-                note(InstallFacts.members(server), config == null ? "" : new String(config, UTF_8));
+    /**
+     * Each server is asked itself: what one says, another may not know. All at once, since a client takes a tenth of a second
+     * to hang up.
+     */
+    private void askMembers() throws InterruptedException {
+        ExecutorService asking = Executors.newCachedThreadPool();
+        try {
+            Map<NodeId, Future<String>> answers = new TreeMap<>();
+            Plan.SERVERS.forEach(server -> answers.put(server, asking.submit(() -> members(server))));
+            for (Map.Entry<NodeId, Future<String>> answer : answers.entrySet()) {
+                note(InstallFacts.members(answer.getKey()), answer.getValue().get());
             }
+        } catch (ExecutionException e) {
+            throw new ClusterException(
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()), e);
+        } finally {
+            asking.shutdownNow();
+        }
+    }
+
+    private String members(NodeId server) throws InterruptedException, KeeperException, IOException {
+        try (ZooKeeper client = connect(cluster.client(server).toString())) {
+            byte[] config = client.getConfig(false, new Stat());
+            return config == null ? "" : new String(config, UTF_8);
         }
     }
 
@@ -192,8 +214,15 @@ final class InstallRun {
 
     private static ZooKeeper connect(String servers) throws IOException, InterruptedException {
         ZooKeeper client = new ZooKeeper(servers, (int) CONNECTING.toMillis(), event -> {});
-        if (!Eventually.holds(CONNECTING, () -> client.getState().isConnected())) {
-            client.close();
+        boolean connected = false;
+        try {
+            connected = Eventually.holds(CONNECTING, () -> client.getState().isConnected());
+        } finally {
+            if (!connected) {
+                client.close();
+            }
+        }
+        if (!connected) {
             throw new ClusterException("No server of " + servers + " let a client in within " + CONNECTING.toSeconds()
                     + " s, although it said that it serves.");
         }
