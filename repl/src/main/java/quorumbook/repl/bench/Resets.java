@@ -1,15 +1,23 @@
 package quorumbook.repl.bench;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
@@ -24,6 +32,7 @@ final class Resets implements Contest {
     private static final int PARTITIONS = 3;
     private static final int EACH = 3;
     private static final double AT_ONCE = 0.1;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Lab lab;
     private final Backend backend;
@@ -111,8 +120,22 @@ final class Resets implements Contest {
         }
         if (!cluster.bootstrapServers().isEmpty()) {
             NewTopic topic = new NewTopic("left", Optional.of(PARTITIONS), Optional.empty());
-            attempt.bench().admin().createTopics(List.of(topic)).all().get();
+            Admin admin = attempt.bench().admin();
+            admin.createTopics(List.of(topic)).all().get();
+            // Brokers make the partitions after they have said yes. That is the attempt's own work, as is a check's
+            // look at them.
+            if (!Eventually.holds(PATIENCE, () -> serving(admin, topic.name()) == PARTITIONS)) {
+                throw new ClusterException("a new topic was not served within " + PATIENCE.toSeconds() + " s");
+            }
         }
+    }
+
+    private static int serving(Admin admin, String topic) throws ExecutionException, InterruptedException {
+        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(
+                        partition -> new TopicPartition(topic, partition), any -> OffsetSpec.latest()));
+        return admin.listOffsets(ends).all().get().size();
     }
 
     @Override
