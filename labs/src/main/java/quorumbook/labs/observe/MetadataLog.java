@@ -1,7 +1,9 @@
 package quorumbook.labs.observe;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -9,6 +11,7 @@ import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import quorumbook.labs.await.Eventually;
 
 /**
@@ -23,8 +26,25 @@ public final class MetadataLog {
 
     /** Waits until every broker knows all that was decided before the call; tells whether they did in time. */
     public static boolean isKnownToAll(Admin admin, Duration patience) throws InterruptedException {
+        return isKnown(admin, patience, () -> registered(admin));
+    }
+
+    /** The same for the brokers with these ids, also for one that the controller has given up. */
+    public static boolean isKnownTo(Collection<Integer> brokers, Admin admin, Duration patience)
+            throws InterruptedException {
+        return isKnown(admin, patience, () -> brokers);
+    }
+
+    private static boolean isKnown(Admin admin, Duration patience, Callable<Collection<Integer>> brokers)
+            throws InterruptedException {
         Eventually.Sight<Long> decided = Eventually.look(patience, () -> decided(admin), any -> true);
-        return decided.satisfied() && Eventually.holds(patience, () -> slowest(admin) >= decided.value());
+        return decided.satisfied()
+                && Eventually.holds(patience, () -> slowest(admin, brokers.call()) >= decided.value());
+    }
+
+    private static List<Integer> registered(Admin admin) throws ExecutionException, InterruptedException {
+        DescribeClusterOptions soon = new DescribeClusterOptions().timeoutMs(QUESTION_MS);
+        return admin.describeCluster(soon).nodes().get().stream().map(Node::id).toList();
     }
 
     /** The offset of the last record that a majority of controllers has. */
@@ -34,10 +54,10 @@ public final class MetadataLog {
     }
 
     /** The offset up to which all brokers know the log. */
-    private static long slowest(Admin admin) throws ExecutionException, InterruptedException {
-        DescribeClusterOptions soon = new DescribeClusterOptions().timeoutMs(QUESTION_MS);
-        List<KafkaFuture<FeatureMetadata>> asked = admin.describeCluster(soon).nodes().get().stream()
-                .map(broker -> new DescribeFeaturesOptions().nodeId(broker.id()).timeoutMs(QUESTION_MS))
+    private static long slowest(Admin admin, Collection<Integer> brokers)
+            throws ExecutionException, InterruptedException {
+        List<KafkaFuture<FeatureMetadata>> asked = brokers.stream()
+                .map(broker -> new DescribeFeaturesOptions().nodeId(broker).timeoutMs(QUESTION_MS))
                 .map(features -> admin.describeFeatures(features).featureMetadata())
                 .toList();
         long slowest = Long.MAX_VALUE;

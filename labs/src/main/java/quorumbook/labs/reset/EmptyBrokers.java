@@ -2,7 +2,6 @@ package quorumbook.labs.reset;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,16 +10,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -29,37 +24,58 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
 /** Brokers without a topic, a group, a setting or a quota that a learner made. Kafka's own topics stay. */
 final class EmptyBrokers {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int REHEARSALS = 3;
     private static final String LATEST = "quorumbook-reset";
     private static final Set<String> KAFKAS_OWN =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
-    /** Kafka 4 keeps this one at cluster level from the beginning, at this value (KIP-966). */
-    private static final Map<String, String> FROM_THE_BEGINNING = Map.of("min.insync.replicas", "1");
-
     private EmptyBrokers() {}
 
-    static List<String> make(Admin admin, Cluster cluster)
+    /** @param faulted whether anything was done to a server: then each broker has to show that it replicates again */
+    static List<String> make(Admin admin, Cluster cluster, boolean faulted)
             throws ExecutionException, InterruptedException, NotEmptyException {
         Set<Integer> brokers = brokers(cluster);
         awaitEveryBroker(admin, brokers);
         var groups = admin.listGroups().all();
-        var quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
+        Set<String> topics = faulted ? Set.of() : topicsKnownToAll(admin, brokers);
         dropGroups(admin, groups.get());
-        letEveryBrokerCatchUp(admin, brokers);
+        if (topics.isEmpty()) {
+            // This also makes a topic to delete: the proof below needs one more change.
+            letEveryBrokerCatchUp(admin, brokers);
+            topics = topics(admin);
+        }
         Levels levels = Levels.of(admin, brokers);
-        dropTopics(admin);
-        levels.proveUntouched();
-        dropQuotas(admin, quotas.get().keySet());
-        dropSettings(admin, brokers);
+        var quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
+        dropTopics(admin, topics);
+        dropQuotas(admin, quotas.get());
+        // A broker tells of a change before it acts on it. Once it tells of ours, it has acted on all of the learner's.
+        awaitMetadata(admin, brokers);
+        Settings settings = Settings.of(admin, brokers);
         proveNoReplicas(admin, brokers);
+        levels.proveUntouched();
+        settings.drop(PATIENCE);
         return List.of(
                 "no broker of " + brokers.size() + " holds a replica of a topic of the learner's",
                 "no groups, no quotas, no changed settings, features or loggers");
+    }
+
+    /** Asks what {@link #make} asks, for nothing but the practice: a new broker takes ten times as long over its settings. */
+    static void rehearse(Admin admin, Cluster cluster) {
+        Set<Integer> brokers = brokers(cluster);
+        for (int i = 0; i < REHEARSALS; i++) {
+            Settings.of(admin, brokers);
+            Levels.of(admin, brokers);
+            admin.listGroups();
+            admin.describeClientQuotas(ClientQuotaFilter.all());
+            admin.describeLogDirs(brokers);
+            admin.describeMetadataQuorum();
+        }
     }
 
     private static Set<Integer> brokers(Cluster cluster) {
@@ -133,10 +149,27 @@ final class EmptyBrokers {
                 .size();
     }
 
-    private static void dropTopics(Admin admin) throws ExecutionException, InterruptedException {
-        Set<String> learners = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get().stream()
+    private static void awaitMetadata(Admin admin, Set<Integer> brokers)
+            throws InterruptedException, NotEmptyException {
+        if (!MetadataLog.isKnownTo(brokers, admin, PATIENCE)) {
+            throw new NotEmptyException(
+                    "a broker had not heard of the last change after " + PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    private static Set<String> topicsKnownToAll(Admin admin, Set<Integer> brokers)
+            throws ExecutionException, InterruptedException, NotEmptyException {
+        awaitMetadata(admin, brokers);
+        return topics(admin);
+    }
+
+    private static Set<String> topics(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get().stream()
                 .filter(topic -> !KAFKAS_OWN.contains(topic))
                 .collect(Collectors.toSet());
+    }
+
+    private static void dropTopics(Admin admin, Set<String> learners) throws ExecutionException, InterruptedException {
         for (KafkaFuture<Void> deletion :
                 admin.deleteTopics(learners).topicNameValues().values()) {
             try {
@@ -150,13 +183,11 @@ final class EmptyBrokers {
         }
     }
 
-    private static void dropQuotas(Admin admin, Set<ClientQuotaEntity> entities)
-            throws ExecutionException, InterruptedException, NotEmptyException {
-        if (entities.isEmpty()) {
+    private static void dropQuotas(Admin admin, Map<ClientQuotaEntity, Map<String, Double>> quotas)
+            throws ExecutionException, InterruptedException {
+        if (quotas.isEmpty()) {
             return;
         }
-        Map<ClientQuotaEntity, Map<String, Double>> quotas =
-                admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get();
         admin.alterClientQuotas(quotas.entrySet().stream()
                         .map(quota -> new ClientQuotaAlteration(
                                 quota.getKey(),
@@ -166,52 +197,6 @@ final class EmptyBrokers {
                         .toList())
                 .all()
                 .get();
-    }
-
-    private static void dropSettings(Admin admin, Set<Integer> brokers)
-            throws ExecutionException, InterruptedException, NotEmptyException {
-        Map<ConfigResource, Collection<AlterConfigOp>> removals = new HashMap<>();
-        settings(admin, brokers)
-                .forEach((resource, names) -> removals.put(
-                        resource,
-                        names.stream()
-                                .map(name -> new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE))
-                                .toList()));
-        if (removals.isEmpty()) {
-            return;
-        }
-        admin.incrementalAlterConfigs(removals).all().get();
-        boolean gone = Eventually.holds(PATIENCE, () -> settings(admin, brokers).isEmpty());
-        if (!gone) {
-            throw new NotEmptyException("changed settings: " + settings(admin, brokers));
-        }
-    }
-
-    /** What was set while the cluster ran: for all brokers together, and for each. */
-    private static Map<ConfigResource, List<String>> settings(Admin admin, Set<Integer> brokers)
-            throws ExecutionException, InterruptedException {
-        Set<ConfigResource> resources = brokers.stream()
-                .map(id -> new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)))
-                .collect(Collectors.toSet());
-        resources.add(new ConfigResource(ConfigResource.Type.BROKER, ""));
-        Map<ConfigResource, Config> described =
-                admin.describeConfigs(resources).all().get();
-        Map<ConfigResource, List<String>> changed = new HashMap<>();
-        described.forEach((resource, config) -> {
-            ConfigEntry.ConfigSource source = resource.isDefault()
-                    ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
-                    : ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG;
-            List<String> names = config.entries().stream()
-                    .filter(entry -> entry.source() == source)
-                    .filter(entry -> !(resource.isDefault()
-                            && String.valueOf(entry.value()).equals(FROM_THE_BEGINNING.get(entry.name()))))
-                    .map(ConfigEntry::name)
-                    .toList();
-            if (!names.isEmpty()) {
-                changed.put(resource, names);
-            }
-        });
-        return changed;
     }
 
     /** Each broker answers for its own disk: a deleted topic has left it only when this broker has heard of it. */

@@ -28,7 +28,7 @@ public final class Reset {
                 evidence.addAll(EmptyTree.make(bench.zooKeeper(), bench.cluster()));
             }
             if (!bench.cluster().bootstrapServers().isEmpty()) {
-                evidence.addAll(EmptyBrokers.make(bench.admin(), bench.cluster()));
+                evidence.addAll(EmptyBrokers.make(bench.admin(), bench.cluster(), Scars.wasFaulted(bench.history())));
             }
             return new Cleanness.Clean(evidence);
         } catch (NotEmptyException | ClusterException e) {
@@ -37,6 +37,13 @@ public final class Reset {
             return new Cleanness.Scarred("the tree could not be emptied: " + e.getMessage());
         } catch (ExecutionException e) {
             return new Cleanness.Scarred("the brokers could not be emptied: " + e.getCause());
+        }
+    }
+
+    /** Lets new brokers practise for their first cleaning while the attempt goes on. Changes nothing, and does not wait. */
+    public static void rehearse(Bench bench) {
+        if (!bench.cluster().bootstrapServers().isEmpty() && scar(bench).isEmpty()) {
+            EmptyBrokers.rehearse(bench.admin(), bench.cluster());
         }
     }
 

@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
@@ -60,7 +61,12 @@ final class Scars {
         return history.last(Event.Unproved.class).map(Event.Unproved::fault);
     }
 
-    private static Optional<String> lasting(History history) {
+    /** Whether anything was done to a server, even what it gets over. */
+    static boolean wasFaulted(History history) {
+        return proofs(history).findAny().isPresent();
+    }
+
+    private static Stream<Proof> proofs(History history) {
         return Stream.of(
                         history.all(Event.Done.class).stream().map(Event.Done::proof),
                         history.all(Event.Inflicted.class).stream()
@@ -69,7 +75,11 @@ final class Scars {
                         history.all(Event.Healed.class).stream()
                                 .map(Event.Healed::proofs)
                                 .flatMap(List::stream))
-                .flatMap(proofs -> proofs)
+                .flatMap(proofs -> proofs);
+    }
+
+    private static Optional<String> lasting(History history) {
+        return proofs(history)
                 .filter(proof -> !GOT_OVER.contains(proof.verb()))
                 .findFirst()
                 .map(proof -> proof.node() + " was " + proof.verb());

@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -20,6 +21,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
@@ -170,6 +174,29 @@ class KafkaLabsIT {
         attempt.cluster().awaitReady(Duration.ofSeconds(60), Progress.silent());
 
         assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+    }
+
+    @RepeatedTest(10)
+    void whatWasMadeInTheLastMomentIsCleanedToo() throws Exception {
+        Attempt attempt = begin();
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "2");
+        ClientQuotaAlteration quota = new ClientQuotaAlteration(
+                new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow")),
+                List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1024.0)));
+        createTopic(attempt.given(), 3, (short) 3);
+        set(broker, "message.max.bytes", "2000000");
+        admin.alterClientQuotas(List.of(quota)).all().get();
+
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+
+        assertThat(admin.listTopics().names().get()).isEmpty();
+        assertThat(admin.describeClientQuotas(ClientQuotaFilter.all())
+                        .entities()
+                        .get())
+                .isEmpty();
+        assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
+                .flatExtracting(Config::entries)
+                .noneMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
     }
 
     @Test

@@ -79,7 +79,9 @@ public final class Clusters implements AutoCloseable {
         refuseWhatCannotBeDone(lab);
         fresh(lab.cluster(lab.given(seed)), progress);
         progress.phase("preparing the exercise");
-        return remembered(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
+        Attempt attempt = remembered(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
+        Reset.rehearse(attempt.bench());
+        return attempt;
     }
 
     /** Why no attempt at that lab can begin here, however its servers are. */
@@ -190,7 +192,7 @@ public final class Clusters implements AutoCloseable {
 
     /** The same for whoever has another one already, and need not wait until servers and clients have ended. */
     private void dropMeanwhile() {
-        ending.ifPresent(Clusters::await);
+        Optional<Thread> earlier = ending;
         Optional<Attempt> attempt = last;
         Optional<Live> cluster = live;
         last = Optional.empty();
@@ -199,6 +201,7 @@ public final class Clusters implements AutoCloseable {
                 () -> {
                     attempt.ifPresent(Attempt::close);
                     cluster.ifPresent(Live::close);
+                    earlier.ifPresent(Clusters::await);
                 },
                 "quorumbook-ending");
         thread.setDaemon(true);

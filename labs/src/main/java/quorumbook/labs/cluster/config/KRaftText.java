@@ -14,6 +14,8 @@ record KRaftText(KRaft kraft) {
                 .with("controller.quorum.voters", voters(layout))
                 .with("controller.listener.names", Listeners.CONTROLLER)
                 .with("log.dirs", layout.dataFolder())
+                // A controller holds each change back for 25 ms, in case that others follow: here they come singly.
+                .with("controller.quorum.append.linger.ms", 0)
                 .with("broker.session.timeout.ms", Timeouts.BROKER_SESSION.toMillis())
                 .with("broker.heartbeat.interval.ms", Timeouts.BROKER_HEARTBEAT.toMillis());
         text = Listeners.write(text, node, layout);

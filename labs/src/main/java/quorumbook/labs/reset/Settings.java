@@ -1,0 +1,73 @@
+package quorumbook.labs.reset;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.reset.Reset.NotEmptyException;
+
+/** What was set while the cluster ran: for all brokers together, and for each. */
+record Settings(Admin admin, Set<Integer> brokers, KafkaFuture<Map<ConfigResource, Config>> described) {
+    /** Kafka 4 keeps this one at cluster level from the beginning, at this value (KIP-966). */
+    private static final Map<String, String> FROM_THE_BEGINNING = Map.of("min.insync.replicas", "1");
+
+    /** Asks for them, and does not wait. */
+    static Settings of(Admin admin, Set<Integer> brokers) {
+        Set<ConfigResource> resources = brokers.stream()
+                .map(id -> new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)))
+                .collect(Collectors.toSet());
+        resources.add(new ConfigResource(ConfigResource.Type.BROKER, ""));
+        return new Settings(admin, brokers, admin.describeConfigs(resources).all());
+    }
+
+    /** @throws NotEmptyException if one is still there after that time */
+    void drop(Duration patience) throws ExecutionException, InterruptedException, NotEmptyException {
+        Map<ConfigResource, Collection<AlterConfigOp>> removals = new HashMap<>();
+        changed()
+                .forEach((resource, names) -> removals.put(
+                        resource,
+                        names.stream()
+                                .map(name -> new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE))
+                                .toList()));
+        if (removals.isEmpty()) {
+            return;
+        }
+        admin.incrementalAlterConfigs(removals).all().get();
+        boolean gone =
+                Eventually.holds(patience, () -> of(admin, brokers).changed().isEmpty());
+        if (!gone) {
+            throw new NotEmptyException(
+                    "changed settings: " + of(admin, brokers).changed());
+        }
+    }
+
+    private Map<ConfigResource, List<String>> changed() throws ExecutionException, InterruptedException {
+        Map<ConfigResource, List<String>> changed = new HashMap<>();
+        described.get().forEach((resource, config) -> {
+            ConfigEntry.ConfigSource source = resource.isDefault()
+                    ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
+                    : ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG;
+            List<String> names = config.entries().stream()
+                    .filter(entry -> entry.source() == source)
+                    .filter(entry -> !(resource.isDefault()
+                            && String.valueOf(entry.value()).equals(FROM_THE_BEGINNING.get(entry.name()))))
+                    .map(ConfigEntry::name)
+                    .toList();
+            if (!names.isEmpty()) {
+                changed.put(resource, names);
+            }
+        });
+        return changed;
+    }
+}
