@@ -116,7 +116,8 @@ final class JudgeSources {
             @Override
             public Void visitNewClass(NewClassTree creation, Void unused) {
                 note();
-                called.addAll(overriding(trees.getElement(getCurrentPath()).getEnclosingElement()));
+                called.addAll(overriding(Objects.requireNonNull(
+                        trees.getElement(getCurrentPath()).getEnclosingElement())));
                 return super.visitNewClass(creation, null);
             }
 
