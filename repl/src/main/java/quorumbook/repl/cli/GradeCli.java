@@ -92,7 +92,8 @@ final class GradeCli implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Judge so many side by side. Default: what processors and memory allow.")
+            description = "Judge so many side by side. Default: what processors and memory allow."
+                    + " With half as many or fewer, spare servers are started ahead.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
@@ -190,18 +191,27 @@ final class GradeCli implements Callable<Integer> {
         if (roll.papers().size() >= MANY) {
             program.chosen().backend().warmUp(program.run());
         }
+        int sideBySide = jobs.orElseGet(Jobs::here);
+        boolean withSpares = roll.papers().size() > sideBySide && Jobs.leaveRoomForSpares(sideBySide);
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> new AfterAnOutage(
-                        Examiner.at(program.station(), book, sandbox.languages(program), limits), program::isServed),
+                () -> examiner(program, book, limits, withSpares),
                 limits.whole().plus(OURS),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading, screen), "quorumbook-stopping"));
-        all.addAll(grading.grade(roll.papers(), jobs.orElseGet(Jobs::here), WorkList.Shapes.of(book)));
+        all.addAll(grading.grade(roll.papers(), sideBySide, WorkList.Shapes.of(book)));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.spent(), grading.standstill()));
+    }
+
+    private AfterAnOutage examiner(Program program, Book book, Limits limits, boolean withSpares) {
+        Examiner examiner = Examiner.at(program.station(), book, sandbox.languages(program), limits);
+        if (withSpares) {
+            examiner.lookAhead();
+        }
+        return new AfterAnOutage(examiner, program::isServed);
     }
 
     /** Of a large class that hands in one exercise of all, these are thousands: a minute or two on a slow disk. */

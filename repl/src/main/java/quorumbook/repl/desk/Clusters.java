@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
@@ -29,6 +30,8 @@ public final class Clusters implements AutoCloseable {
     private final Spare spare;
     private volatile Optional<Live> live = Optional.empty();
     private Optional<Attempt> last = Optional.empty();
+    /** The lab of the attempt before the last one, if that spoilt its servers. */
+    private Optional<LabId> scarring = Optional.empty();
     /** What ends a cluster that was given up for a spare one. */
     private Optional<Thread> ending = Optional.empty();
 
@@ -60,6 +63,8 @@ public final class Clusters implements AutoCloseable {
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
         boolean fits = live.isPresent() && live.get().cluster().spec().equals(lab.cluster(lab.given(seed)));
+        scarring = last.filter(attempt -> fits && isScarred(attempt))
+                .map(attempt -> attempt.lab().id());
         if (fits && last.isPresent() && !spare.isReady()) {
             progress.phase("cleaning the cluster");
             Cleanness cleanness = Reset.clean(last.get().bench());
@@ -144,8 +149,25 @@ public final class Clusters implements AutoCloseable {
      * at the same exercise need not wait for it. Takes a second cluster's memory: for a person who tries again and again.
      */
     public synchronized void spareIfScarred() {
-        last.filter(attempt -> Reset.scar(attempt.bench()).isPresent())
-                .ifPresent(attempt -> spare.want(attempt.cluster().spec(), cluster -> warm(attempt.lab(), cluster)));
+        last.filter(Clusters::isScarred).ifPresent(this::spareFor);
+    }
+
+    /**
+     * The same as soon as an attempt has begun, if it is likely to spoil its servers: every attempt at its lab does, or the one
+     * before did. For a grader, which does not pause between attempts.
+     */
+    public synchronized void spareIfLikelyScarred() {
+        last.filter(attempt -> isScarred(attempt)
+                        || scarring.equals(Optional.of(attempt.lab().id())))
+                .ifPresent(this::spareFor);
+    }
+
+    private static boolean isScarred(Attempt attempt) {
+        return Reset.scar(attempt.bench()).isPresent();
+    }
+
+    private void spareFor(Attempt attempt) {
+        spare.want(attempt.cluster().spec(), cluster -> warm(attempt.lab(), cluster));
     }
 
     private static void warm(Lab lab, Cluster cluster) throws Exception {

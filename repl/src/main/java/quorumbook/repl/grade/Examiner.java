@@ -55,6 +55,8 @@ public final class Examiner implements Examining {
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "quorumbook-time-limit"));
 
+    private volatile boolean looksAhead;
+
     private Examiner(
             Book book, Clusters clusters, Function<Screen, Languages> languages, Limits limits, Runnable leaving) {
         this.book = book;
@@ -84,14 +86,25 @@ public final class Examiner implements Examining {
                 book, station.clusters(), screen -> languages.apply(station, screen), limits, station::close);
     }
 
+    /** From now on, where submissions spoil their servers, those for the next one are started while this one is judged. */
+    public void lookAhead() {
+        looksAhead = true;
+    }
+
+    /** Nothing is started beside a second try: the first may have failed for a busy machine. */
     @Override
     public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
         clusters.close();
-        return examine(exercise, submission, seed);
+        return examine(exercise, submission, seed, false);
     }
 
     @Override
     public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
+        return examine(exercise, submission, seed, looksAhead);
+    }
+
+    private Examined examine(LessonId exercise, String submission, long seed, boolean withSpare)
+            throws InterruptedException {
         Laps laps = new Laps();
         AtomicReference<Optional<Sitting>> begun = new AtomicReference<>(Optional.empty());
         Runnable flooded = () -> Objects.requireNonNull(begun.get())
@@ -107,6 +120,9 @@ public final class Examiner implements Examining {
             Attempt attempt = attempt(desk);
             made = Optional.of(attempt);
             laps.lap(before.equals(Optional.of(attempt.cluster())) ? Stage.RESET : Stage.SERVERS);
+            if (withSpare) {
+                clusters.spareIfLikelyScarred();
+            }
             Sitting sitting =
                     new Sitting(Dialogue.unattended(desk), clock, limits, () -> Patience.begin(desk.languages()::cpu));
             begun.set(Optional.of(sitting));

@@ -11,6 +11,14 @@ public final class Jobs {
 
     private Jobs() {}
 
+    /**
+     * Whether so many jobs leave room for a spare cluster each. To start one is as much work as a job: where all processors
+     * have theirs, it would only slow down the submissions that are being judged.
+     */
+    public static boolean leaveRoomForSpares(int jobs) {
+        return jobs <= here() / 2;
+    }
+
     /** One for each processor, as far as the memory goes. */
     public static int here() {
         int processors = Runtime.getRuntime().availableProcessors();

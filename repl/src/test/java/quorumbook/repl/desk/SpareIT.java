@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +63,21 @@ class SpareIT {
         assertThat(clusters.hasSpare()).isFalse();
         // Nobody waits for the end of the old one, and yet it ends.
         assertThat(Eventually.holds(PATIENCE, () -> clusterFolders() == 1)).isTrue();
+    }
+
+    @Test
+    void aGraderHasASpareAheadForAsLongAsAttemptsSpoilTheirServers() throws Exception {
+        spoil();
+        clusters.begin(lab, 2, Progress.silent());
+
+        clusters.spareIfLikelyScarred();
+        assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
+
+        clusters.begin(lab, 3, Progress.silent());
+        clusters.spareIfLikelyScarred();
+        List<String> phases = new CopyOnWriteArrayList<>();
+        clusters.beginFresh(lab, 4, phases::add);
+        assertThat(phases).isNotEmpty().doesNotContain("waiting for the spare servers");
     }
 
     @Test
