@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +26,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import quorumbook.labs.Bench;
+import quorumbook.labs.await.Cause;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
@@ -179,8 +179,7 @@ final class InstallRun {
                 note(InstallFacts.members(answer.getKey()), answer.getValue().get());
             }
         } catch (ExecutionException e) {
-            throw new ClusterException(
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()), e);
+            throw new ClusterException(String.valueOf(Cause.of(e).getMessage()), e);
         } finally {
             asking.shutdownNow();
         }
