@@ -32,10 +32,7 @@ final class DyingLeader {
     /** In which all of its records are given up. */
     private static final Duration STANDSTILL = GIVEN_UP.multipliedBy(2);
 
-    /**
-     * In which whoever has waited for a new leader hears from it, and reports something. A producer with room for one batch
-     * may hang for good when the leader dies with it, as seen with containers: then there is another round.
-     */
+    /** In which whoever has waited for a new leader hears from it, and reports something; else there is another round. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(30);
 
     static final Floor FLOOR = Floor.none()

@@ -27,10 +27,8 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
 
     static Networks create(Engine engine, Labels labels, String cluster, List<NodeId> nodes) {
         // Without icc a container on this network reaches no other one. Without masquerading it gets no answer from
-        // anywhere
-        // beyond this machine: an isolated broker goes on calling its peers' addresses, and where a proxy answers for
-        // every
-        // address, it took "HTTP" for the length of a message and died of it.
+        // beyond this machine: where a proxy answers for every address, a broker takes "HTTP" for the length of a
+        // message and dies of it.
         String access = create(
                 engine,
                 docker -> docker.createNetworkCmd()
@@ -85,7 +83,12 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
         }
     }
 
-    /** An internal network alone would still let servers reach this machine's ports through its gateway. */
+    /**
+     * This machine must have an address here, so no {@code inhibit_ipv4}. When a container ends, Docker 20.10 takes it off
+     * {@code access} first, and leads its published port to this network for a moment. Without a route to it, what a client
+     * sends then leaves the machine, and a stranger's answer can end a Kafka client for good. The option would hide nothing:
+     * servers reach this machine over {@code access} as well, and the sandbox is on no network.
+     */
     private static String peers(Engine engine, Labels labels, String cluster, Subnet subnet) {
         return create(
                 engine,
@@ -93,7 +96,6 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                         .withName(cluster + "-peers")
                         .withInternal(true)
                         .withIpam(new Network.Ipam().withConfig(new Network.Ipam.Config().withSubnet(subnet.written())))
-                        .withOptions(Map.of("com.docker.network.bridge.inhibit_ipv4", "true"))
                         .withLabels(labels.ofRun()));
     }
 

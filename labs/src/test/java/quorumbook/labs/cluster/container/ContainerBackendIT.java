@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster.container;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,9 +10,12 @@ import com.github.dockerjava.api.model.ContainerPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,10 +23,12 @@ import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Availability.Unavailable;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.cluster.ready.FourLetterWord;
 
 class ContainerBackendIT {
     private static final String UNKNOWN = "quorumbook.invalid/no-such-image:1";
@@ -92,6 +98,36 @@ class ContainerBackendIT {
             assertThat(published)
                     .extracting(ContainerPort::getPublicPort)
                     .contains(cluster.client(NodeId.zk(2)).port());
+        }
+    }
+
+    /** It takes an older engine, and a network in which a proxy answers for every address, to fail: our CI has both. */
+    @Test
+    void nobodyElseAnswersAtThePortOfAServerThatIsBeingKilled() {
+        NodeId server = NodeId.zk(1);
+        Set<String> answers = new HashSet<>();
+        try (Run run = Run.begin(state);
+                Cluster cluster = backend.launch(Ensemble.standalone(), run, Progress.silent())) {
+            Endpoint port = cluster.client(server);
+            for (int death = 0; death < 5; death++) {
+                CompletableFuture<?> killed = CompletableFuture.runAsync(() -> cluster.kill(server));
+                while (!killed.isDone()) {
+                    answers.add(answerAt(port));
+                }
+                killed.join();
+                cluster.start(server);
+            }
+        }
+
+        assertThat(answers).isSubsetOf("imok", "");
+    }
+
+    /** Empty if there is none. What follows the word is for a proxy, which waits for the end of a request. */
+    private static String answerAt(Endpoint port) {
+        try {
+            return FourLetterWord.ask(port, "ruok\r\n\r\n", ofMillis(20));
+        } catch (IOException e) {
+            return "";
         }
     }
 
