@@ -26,12 +26,13 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
+import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.command.Verdicts;
 
 /**
  * The whole proof again and again, with other values for right answers each time: {@code mvn -Pflake-hunt verify
  * -Dtimes=20}. One verdict that differs fails the hunt, after its last run. A hunt that was ended goes on
- * with {@code -Dgo.on=true}.
+ * with {@code -Dgo.on=true}. It hunts in each runtime that is there, or in one: {@code -Druntime=containers}.
  *
  * <p>With {@code -Dburners=2} two processors are kept busy beside it. Then nobody has to be able to tell: a verdict may be
  * unknown, and still none may be wrong.
@@ -49,9 +50,7 @@ class FlakeHunt {
     @Test
     void noVerdictDiffersFromRunToRun() throws Exception {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> ended = true, "hunt-ended"));
-        List<Backend> backends = Backends.all().stream()
-                .filter(backend -> ProofHall.missing(backend).isEmpty())
-                .toList();
+        List<Backend> backends = backends();
         Assumptions.assumeFalse(backends.isEmpty(), "SKIPPED: no servers can run here");
         FlakeJournal journal =
                 Boolean.getBoolean("go.on") ? FlakeJournal.goingOn(JOURNAL) : FlakeJournal.begun(JOURNAL);
@@ -61,6 +60,17 @@ class FlakeHunt {
         }
         FlakeTable table = table(journal);
         assertThat(table.firstFlake()).as("%s has the table", TABLE).isEmpty();
+    }
+
+    /** One that is asked for by name has to be there: a hunt that was skipped would look like one that found nothing. */
+    private static List<Backend> backends() {
+        RuntimeChoice choice = RuntimeChoice.of(System.getProperty("runtime", RuntimeChoice.AUTO.word()));
+        if (choice != RuntimeChoice.AUTO) {
+            return List.of(Backends.choose(choice).backend());
+        }
+        return Backends.all().stream()
+                .filter(backend -> ProofHall.missing(backend).isEmpty())
+                .toList();
     }
 
     private static FlakeTable table(FlakeJournal journal) {
