@@ -4,16 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.history.Given;
 
 /** The table of the lesson: where each of the three servers lies and listens, and with what they all count. */
 record Plan(Given given) {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final String HOST = "127.0.0.1";
-    /** Bands of ports, one for each door, so that no port is drawn twice; below those of outgoing connections. */
-    private static final int FIRST_PORT = 21_000;
-
-    private static final int BAND = 1_000;
+    private static final List<String> DOORS = List.of("client", "quorum", "election");
+    /** Each door of each server has a band of so many ports, so that no port is drawn twice. */
+    private static final int BAND = PortRange.GIVEN.size() / (DOORS.size() * SERVERS.size());
 
     static Given draw(long seed) {
         Given.Drawing drawing = Given.from(seed)
@@ -23,9 +23,9 @@ record Plan(Given given) {
                 .number("sync", 4, 7)
                 .word("folder", home() + "/install-");
         int band = 0;
-        for (String door : List.of("client", "quorum", "election")) {
+        for (String door : DOORS) {
             for (NodeId server : SERVERS) {
-                int first = FIRST_PORT + BAND * band++;
+                int first = PortRange.GIVEN.first() + BAND * band++;
                 drawing.number(door + server.number(), first, first + BAND - 1);
             }
         }

@@ -149,7 +149,7 @@ class InstallTest {
                 HandInstalled.Doors doors = any.doors(server);
                 ports.addAll(List.of(doors.client(), doors.quorum(), doors.election()));
             }
-            assertThat(ports).doesNotHaveDuplicates().allMatch(port -> port > 20_000 && port < 32_000);
+            assertThat(ports).doesNotHaveDuplicates().allMatch(port -> port >= 21_000 && port < 30_000);
         }
     }
 

@@ -14,14 +14,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortClaim;
+import quorumbook.labs.cluster.PortRange;
 
-/**
- * Ports that were free a moment ago, below those that systems hand out by themselves: while a node is down nobody is given
- * its port by chance, and a claim keeps other workbooks from it.
- */
+/** Ports that were free a moment ago; while a node is down, a claim keeps other workbooks from its port. */
 final class LoopbackPorts implements AutoCloseable {
-    private static final int FROM = 20_000;
-    private static final int TO = 32_000;
     private static final int TRIES = 1_000;
 
     private final Map<NodeId, Integer> ports;
@@ -44,14 +40,14 @@ final class LoopbackPorts implements AutoCloseable {
 
     private static int free(List<PortClaim> claims) {
         for (int tried = 0; tried < TRIES; tried++) {
-            int port = ThreadLocalRandom.current().nextInt(FROM, TO);
+            int port = PortRange.ANY.draw(ThreadLocalRandom.current());
             Optional<PortClaim> claim = isFree(port) ? PortClaim.on(port) : Optional.empty();
             if (claim.isPresent()) {
                 claims.add(claim.get());
                 return port;
             }
         }
-        throw new ClusterException("No free port was found between " + FROM + " and " + TO + " on this machine.");
+        throw new ClusterException("No free port was found " + PortRange.ANY.describe() + " on this machine.");
     }
 
     int of(NodeId node) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,26 +11,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.PortClaim;
+import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.cluster.PortTaken;
 
-/**
- * Free ports on loopback, found by binding and held until their server binds them. They lie below the range from which the
- * kernel takes the ports of outgoing connections, so that nobody gets one by chance while its server is down; a claim keeps other workbooks from them.
- */
+/** Free ports on loopback, found by binding and held until their server binds them; a claim keeps other workbooks from them. */
 final class Ports {
     static final String HOST = "127.0.0.1";
-    private static final int FIRST = 20_000;
-    private static final int EPHEMERAL = 32_768;
     private static final int ATTEMPTS = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Ports.class);
 
     private final Random random;
-    private final int end;
 
     Ports(Random random) {
         this.random = random;
-        this.end = Math.max(FIRST + 1_000, ephemeral());
     }
 
     /** A port that nobody else can bind until it is released. Whoever connects meanwhile is refused. */
@@ -70,7 +62,7 @@ final class Ports {
 
     Reserved reserve() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            int port = FIRST + random.nextInt(end - FIRST);
+            int port = PortRange.ANY.draw(random);
             Socket socket = new Socket();
             try {
                 // Bound and not listening: it holds the port, and a client is refused as by a server that is down.
@@ -85,7 +77,7 @@ final class Ports {
             }
             close(socket);
         }
-        throw new ClusterException("No free port was found between " + FIRST + " and " + end + " on " + HOST + " in "
+        throw new ClusterException("No free port was found " + PortRange.ANY.describe() + " on " + HOST + " in "
                 + ATTEMPTS + " attempts. End programs that hold many ports, then try again.");
     }
 
@@ -134,17 +126,6 @@ final class Ports {
             socket.close();
         } catch (IOException e) {
             throw new ClusterException("Cannot close a socket (" + e.getMessage() + ").", e);
-        }
-    }
-
-    private static int ephemeral() {
-        Path range = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
-        try {
-            return Files.isReadable(range)
-                    ? Integer.parseInt(Files.readString(range).trim().split("\\s+")[0])
-                    : EPHEMERAL;
-        } catch (IOException | NumberFormatException e) {
-            return EPHEMERAL;
         }
     }
 }

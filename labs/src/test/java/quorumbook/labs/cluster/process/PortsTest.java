@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.PortRange;
 
 class PortsTest {
     @Test
@@ -13,6 +14,16 @@ class PortsTest {
         assertThat(Ports.refuses(port.number())).isTrue();
         port.release();
         assertThat(Ports.isFree(port.number())).isTrue();
+    }
+
+    @Test
+    void noPortIsTakenThatALessonMayName() {
+        Ports ports = new Ports(new Random(3));
+        for (int i = 0; i < 100; i++) {
+            Ports.Reserved port = ports.reserve();
+            port.giveUp();
+            assertThat(port.number()).isLessThan(PortRange.GIVEN.first());
+        }
     }
 
     @Test
