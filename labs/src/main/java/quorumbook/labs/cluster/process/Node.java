@@ -25,7 +25,6 @@ import quorumbook.labs.cluster.config.NodeFiles;
 final class Node {
     private static final String LOG = "server.log";
     private static final String CONSOLE = "console.log";
-    private static final Duration INHERITED = Duration.ofSeconds(2);
     private static final int LAST_WORDS = 200;
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
     private static final Duration SIGNAL_PATIENCE = Duration.ofSeconds(5);
@@ -101,8 +100,7 @@ final class Node {
 
     List<String> start(List<String> command) throws IOException, InterruptedException {
         ports.release();
-        // A process that is being forked meanwhile has our socket too, until it closes what it was not meant to have.
-        Optional<Integer> taken = Eventually.look(INHERITED, ports::taken, Optional::isEmpty)
+        Optional<Integer> taken = Eventually.look(Ports.INHERITED, ports::taken, Optional::isEmpty)
                 .last()
                 .flatMap(port -> port);
         if (taken.isPresent()) {

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.PortRange;
@@ -17,6 +19,12 @@ import quorumbook.labs.cluster.PortTaken;
 /** Free ports on loopback, found by binding and held until their server binds them; a claim keeps other workbooks from them. */
 final class Ports {
     static final String HOST = "127.0.0.1";
+    /**
+     * How long a socket may outlive its closing: a process that is being forked meanwhile has it too, until it closes what it
+     * was not meant to have.
+     */
+    static final Duration INHERITED = Duration.ofSeconds(2);
+
     private static final int ATTEMPTS = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Ports.class);
@@ -86,7 +94,7 @@ final class Ports {
      * one that were given the same port share the claim.
      */
     static Reserved claim(int port) {
-        if (!SharedClaims.take(port)) {
+        if (!SharedClaims.take(port) && !awaitClaim(port)) {
             throw new PortTaken(
                     "Port " + port + " belongs to another workbook on this machine. Leave that one, or open "
                             + "the lesson again with /goto for other ports.");
@@ -97,6 +105,16 @@ final class Ports {
                 SharedClaims.giveBack(port);
             }
         });
+    }
+
+    /** The claim that is in the way may be that of our own last cluster, {@link #INHERITED}. */
+    private static boolean awaitClaim(int port) {
+        try {
+            return Eventually.holds(INHERITED, () -> SharedClaims.take(port));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("The wait for port " + port + " was interrupted.", e);
+        }
     }
 
     static boolean isFree(int port) {

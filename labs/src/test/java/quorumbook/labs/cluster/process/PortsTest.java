@@ -1,9 +1,13 @@
 package quorumbook.labs.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import quorumbook.labs.cluster.PortRange;
 
 class PortsTest {
@@ -23,6 +27,39 @@ class PortsTest {
             Ports.Reserved port = ports.reserve();
             port.giveUp();
             assertThat(port.number()).isLessThan(PortRange.GIVEN.first());
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPortThatWasGivenUpCanBeClaimedAgainWhileProcessesAreStarted() throws Exception {
+        Ports.Reserved port = new Ports(new Random()).reserve();
+        FutureTask<Boolean> starting = new FutureTask<>(() -> {
+            for (int i = 0; i < 200; i++) {
+                new ProcessBuilder("true").start().waitFor();
+            }
+            return true;
+        });
+        new Thread(starting).start();
+        try {
+            while (!starting.isDone()) {
+                port.giveUp();
+                port = Ports.claim(port.number());
+            }
+        } finally {
+            port.giveUp();
+            starting.get();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPortThatAnotherClusterKeepsIsRefused() {
+        Ports.Reserved theirs = new Ports(new Random()).reserve();
+        try {
+            assertThatThrownBy(() -> Ports.claim(theirs.number())).hasMessageContaining("belongs to another workbook");
+        } finally {
+            theirs.giveUp();
         }
     }
 
