@@ -169,7 +169,7 @@ final class EmptyBrokers {
                 .collect(Collectors.toSet());
     }
 
-    private static void dropTopics(Admin admin, Set<String> learners) throws ExecutionException, InterruptedException {
+    static void dropTopics(Admin admin, Set<String> learners) throws ExecutionException, InterruptedException {
         for (KafkaFuture<Void> deletion :
                 admin.deleteTopics(learners).topicNameValues().values()) {
             try {
@@ -200,8 +200,7 @@ final class EmptyBrokers {
     }
 
     /** Each broker answers for its own disk: a deleted topic has left it only when this broker has heard of it. */
-    private static void proveNoReplicas(Admin admin, Set<Integer> brokers)
-            throws InterruptedException, NotEmptyException {
+    static void proveNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
         Eventually.Sight<Set<String>> left = Eventually.look(PATIENCE, () -> replicas(admin, brokers), Set::isEmpty);
         if (!left.satisfied()) {
             throw new NotEmptyException(left.last()

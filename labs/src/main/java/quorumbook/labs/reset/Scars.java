@@ -3,6 +3,7 @@ package quorumbook.labs.reset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -37,14 +38,31 @@ final class Scars {
             "reachable as before",
             "made to forget a session");
 
+    private static final Set<String> ENDS_AND_STARTS = Set.of("killed", "stopped", "started", "restarted");
+
     private Scars() {}
 
     /** The first that is known, if any: a clause without full stop. */
     static Optional<String> first(Bench bench) {
         return inborn(bench.cluster().spec())
                 .or(() -> unproved(bench.history()))
-                .or(() -> lasting(bench.history()))
-                .or(() -> down(bench));
+                .or(() -> lasting(bench.history(), proof -> GOT_OVER.contains(proof.verb())))
+                .or(() -> down(bench, node -> false));
+    }
+
+    /**
+     * The first that stays when brokers are started again. Whatever else was done may have brought a broker's session to the
+     * brink, and it would end in the next attempt.
+     */
+    static Optional<String> beyondEndedBrokers(Bench bench) {
+        return unproved(bench.history())
+                .or(() -> lasting(
+                        bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(proof.verb())))
+                .or(() -> down(bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
+    }
+
+    private static boolean isBroker(NodeId node) {
+        return node.kind() == NodeId.Kind.KAFKA;
     }
 
     /** Why no cluster of that shape can be cleaned, whatever was done to it. */
@@ -78,17 +96,14 @@ final class Scars {
                 .flatMap(proofs -> proofs);
     }
 
-    private static Optional<String> lasting(History history) {
-        return proofs(history)
-                .filter(proof -> !GOT_OVER.contains(proof.verb()))
-                .findFirst()
-                .map(proof -> proof.node() + " was " + proof.verb());
+    private static Optional<String> lasting(History history, Predicate<Proof> gotOver) {
+        return proofs(history).filter(gotOver.negate()).findFirst().map(proof -> proof.node() + " was " + proof.verb());
     }
 
-    private static Optional<String> down(Bench bench) {
+    private static Optional<String> down(Bench bench, Predicate<NodeId> excused) {
         return bench.cluster().spec().nodes().stream()
                 .map(NodeSpec::id)
-                .filter(node -> bench.cluster().condition(node) != Condition.RUNNING)
+                .filter(node -> bench.cluster().condition(node) != Condition.RUNNING && !excused.test(node))
                 .map(NodeId::toString)
                 .findFirst()
                 .map(node -> node + " does not run as it should");
