@@ -40,8 +40,8 @@ public interface Lab {
     }
 
     /**
-     * That part of {@link #prepare} which takes long and is the same for all values: it is also done on a spare cluster, while
-     * nobody waits. Leaves nothing that another exercise would notice.
+     * That part of {@link #prepare} which takes long and is the same for all values: it is done ahead on a spare cluster, while
+     * nobody waits or looks. Leaves nothing that another exercise would notice.
      */
     default void warm(Bench bench) throws Exception {}
 

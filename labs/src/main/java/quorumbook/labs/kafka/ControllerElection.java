@@ -72,7 +72,7 @@ public final class ControllerElection implements Lab {
 
     @Override
     public void warm(Bench bench) throws KeeperException, InterruptedException {
-        new ControllerLook(bench).makeController(FIRST_CONTROLLER);
+        new ControllerLook(bench).makeControllerByAHeadStart(FIRST_CONTROLLER);
     }
 
     /** Each broker leads one partition of the topic, and the next broker is the next of its replicas. */
@@ -83,8 +83,8 @@ public final class ControllerElection implements Lab {
                 .boxed()
                 .collect(Collectors.toMap(partition -> partition, ControllerElection::replicas));
         bench.admin().createTopics(List.of(new NewTopic(topic, replicas))).all().get();
-        warm(bench);
         ControllerLook look = new ControllerLook(bench);
+        look.makeController(FIRST_CONTROLLER);
         look.awaitLeaders();
         look.watch();
     }

@@ -15,6 +15,8 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
@@ -37,6 +39,9 @@ final class ControllerLook {
     private static final Duration PREPARING = Duration.ofSeconds(60);
 
     private static final Duration ANSWER = Duration.ofSeconds(2);
+    /** Far less than the sessions of the paused brokers last. */
+    private static final Duration HEAD_START = Duration.ofMillis(500);
+
     private static final int MOST_DELETIONS = 50;
     private static final int NOBODY = -1;
 
@@ -75,14 +80,43 @@ final class ControllerLook {
      * and if all of them find it gone by then nobody runs for the office ever again.
      */
     void makeController(int broker) throws KeeperException, InterruptedException {
+        makeController(broker, List.of());
+    }
+
+    /**
+     * The same with its rivals paused for a moment, where they can be; for servers that nobody looks at. A broker that has just
+     * started loses race after race against those whose JVMs have practised it.
+     */
+    void makeControllerByAHeadStart(int broker) throws KeeperException, InterruptedException {
+        List<NodeId> rivals = IntStream.rangeClosed(1, ControllerElection.BROKERS)
+                .filter(rival -> rival != broker)
+                .mapToObj(NodeId::kafka)
+                .toList();
+        makeController(broker, bench.cluster().capabilities().contains(Capability.PAUSE) ? rivals : List.of());
+    }
+
+    private void makeController(int broker, List<NodeId> heldBack) throws KeeperException, InterruptedException {
         for (int deletions = 0; deletions < MOST_DELETIONS; deletions++) {
             int controller = awaitController();
             if (controller == broker) {
                 return;
             }
-            bench.zooKeeper().delete(CONTROLLER, -1);
+            electWithout(heldBack);
         }
         throw new ClusterException("The lab could not make kafka" + broker + " the controller. /reset tries it again.");
+    }
+
+    private void electWithout(List<NodeId> heldBack) throws KeeperException, InterruptedException {
+        Cluster cluster = bench.cluster();
+        List<NodeId> paused = new ArrayList<>();
+        try {
+            heldBack.forEach(rival -> paused.add(cluster.pause(rival).node()));
+            bench.zooKeeper().delete(CONTROLLER, -1);
+            // Who is not there by then has to race, and may get another try.
+            boolean unused = Eventually.holds(HEAD_START, () -> read(CONTROLLER).isPresent());
+        } finally {
+            paused.forEach(cluster::resume);
+        }
     }
 
     /** Who owns the znode, once brokers say the same to clients and all of them would learn of its end. */
