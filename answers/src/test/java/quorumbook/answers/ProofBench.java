@@ -78,6 +78,7 @@ final class ProofBench implements AutoCloseable {
                     Book.in(Answers.HOME),
                     (station, screen) -> Languages.of(program, station, screen),
                     Limits.usual()));
+            examiner.get().lookAhead();
         }
         Examined examined = examiner.get().examine(LessonId.of(lab.id().toString()), submission.text(), seed);
         if (lab.cluster(lab.given(seed)) instanceof HandInstalled theirs) {

@@ -23,10 +23,12 @@ public final class Attempt implements AutoCloseable {
 
     private final Lab lab;
     private final Bench bench;
+    private final Duration preparation;
 
-    private Attempt(Lab lab, Bench bench) {
+    private Attempt(Lab lab, Bench bench, Duration preparation) {
         this.lab = lab;
         this.bench = bench;
+        this.preparation = preparation;
     }
 
     /**
@@ -53,8 +55,9 @@ public final class Attempt implements AutoCloseable {
             throw new ClusterException(refusal.get());
         }
         try {
+            long begun = System.nanoTime();
             lab.prepare(bench);
-            return new Attempt(lab, bench);
+            return new Attempt(lab, bench, Duration.ofNanos(System.nanoTime() - begun));
         } catch (Exception e) {
             bench.close();
             throw e;
@@ -63,6 +66,11 @@ public final class Attempt implements AutoCloseable {
 
     public Lab lab() {
         return lab;
+    }
+
+    /** How long the lab took to prepare its beginning. */
+    public Duration preparation() {
+        return preparation;
     }
 
     public Given given() {

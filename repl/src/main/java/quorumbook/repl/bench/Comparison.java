@@ -58,6 +58,8 @@ public final class Comparison {
         for (Lab lab : Catalogue.labs()) {
             if (Grades.keepsServers(lab)) {
                 contests.add(new Grades(program, book, lab));
+            } else if (GradersWait.spoilsServers(lab)) {
+                contests.add(new GradersWait(program, book, lab));
             }
         }
         contests.add(new Mixed(program, book));

@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Program;
@@ -33,8 +36,8 @@ import quorumbook.repl.result.Outcome;
 import quorumbook.repl.store.Store;
 
 /**
- * A class of our answers, graded as {@code ./quorumbook grade --trust} does it: so many side by side as this machine allows,
- * from no servers to none, with a receipt of each on the disk.
+ * A class of our answers, graded as {@code ./quorumbook grade --trust} does it: side by side, from
+ * no servers to none, with a receipt of each on the disk.
  *
  * @param took by the clock on the wall
  * @param spent what the time of those who worked went into, added up as well
@@ -48,7 +51,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
      * @param own what is made of each examiner
      * @throws ClusterException if one of them did not pass
      */
-    static GradedClass of(List<Paper> papers, Program program, Book book, UnaryOperator<Examining> own)
+    static GradedClass of(List<Paper> papers, int jobs, Program program, Book book, UnaryOperator<Examining> own)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
@@ -65,21 +68,41 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                                     Limits.usual().whole()),
                             tries),
                     new Results(book, engine, Clock.systemUTC()),
-                    () -> own.apply(Examiner.at(
-                            program.station(),
-                            book,
-                            (station, screen) -> Languages.of(program, station, screen),
-                            Limits.usual())),
+                    () -> own.apply(examiner(program, book, Jobs.haveSpares(jobs, papers.size()))),
                     PATIENCE,
                     new Unwatched());
             long begun = System.nanoTime();
-            List<AttemptResult> results = grading.grade(papers, Jobs.here(), WorkList.Shapes.of(book));
+            List<AttemptResult> results = grading.grade(papers, jobs, WorkList.Shapes.of(book));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             mustHavePassed(tries, papers.size());
             return new GradedClass(took, results, grading.spent());
         } finally {
             Folders.delete(out);
         }
+    }
+
+    private static Examiner examiner(Program program, Book book, boolean withSpares) {
+        Examiner examiner = Examiner.at(
+                program.station(), book, (station, screen) -> Languages.of(program, station, screen), Limits.usual());
+        if (withSpares) {
+            examiner.lookAhead();
+        }
+        return examiner;
+    }
+
+    /** So many learners who hand in our answer to one exercise. */
+    static List<Paper> papers(Book book, LessonId lesson, int learners, LongSupplier seeds) {
+        String answer = book.answer(lesson).orElseThrow();
+        return IntStream.range(0, learners)
+                .mapToObj(learner -> Paper.of("learner-" + learner, lesson, answer, seeds.getAsLong()))
+                .toList();
+    }
+
+    /** Why there can be no such learners, if so. */
+    static Optional<String> hindrance(Book book, LessonId lesson) {
+        return book.answer(lesson).isPresent()
+                ? Optional.empty()
+                : Optional.of("needs an answer to submit, and no answers are installed beside the program");
     }
 
     /** From a ready cluster to the verdict, that of all added up. */

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Ensemble;
@@ -16,7 +15,6 @@ import quorumbook.repl.desk.Program;
 import quorumbook.repl.grade.Examined;
 import quorumbook.repl.grade.Examining;
 import quorumbook.repl.grade.Jobs;
-import quorumbook.repl.grade.Paper;
 
 /**
  * A class that hands in the same exercise, graded as we do it, against each submission on a cluster of its own. The goal is
@@ -68,9 +66,7 @@ final class Grades implements Contest {
 
     @Override
     public Optional<String> hindrance() {
-        return book.answer(lesson).isPresent()
-                ? Optional.empty()
-                : Optional.of("needs an answer to submit, and no answers are installed beside the program");
+        return GradedClass.hindrance(book, lesson);
     }
 
     @Override
@@ -93,15 +89,9 @@ final class Grades implements Contest {
     }
 
     private Map<String, Double> graded(int papers, UnaryOperator<Examining> own) throws Exception {
-        GradedClass graded = GradedClass.of(papers(papers), program, book, own);
+        GradedClass graded =
+                GradedClass.of(GradedClass.papers(book, lesson, papers, () -> ++seed), Jobs.here(), program, book, own);
         return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / papers);
-    }
-
-    private List<Paper> papers(int papers) {
-        String answer = book.answer(lesson).orElseThrow();
-        return IntStream.range(0, papers)
-                .mapToObj(learner -> Paper.of("learner-" + learner, lesson, answer, ++seed))
-                .toList();
     }
 
     @Override

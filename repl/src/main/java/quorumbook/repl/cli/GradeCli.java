@@ -93,7 +93,7 @@ final class GradeCli implements Callable<Integer> {
             names = "--jobs",
             paramLabel = "N",
             description = "Judge so many side by side. Default: what processors and memory allow."
-                    + " With half as many or fewer, spare servers are started ahead.")
+                    + " Each has spare servers if there is memory for twice as many.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
@@ -192,7 +192,7 @@ final class GradeCli implements Callable<Integer> {
             program.chosen().backend().warmUp(program.run());
         }
         int sideBySide = jobs.orElseGet(Jobs::here);
-        boolean withSpares = roll.papers().size() > sideBySide && Jobs.leaveRoomForSpares(sideBySide);
+        boolean withSpares = Jobs.haveSpares(sideBySide, roll.papers().size());
         Grading grading = new Grading(
                 ledger,
                 results,

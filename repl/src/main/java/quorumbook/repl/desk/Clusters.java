@@ -8,7 +8,6 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
-import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
@@ -18,6 +17,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.fault.Demands;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.reset.Cleanness;
+import quorumbook.labs.reset.Mending;
 import quorumbook.labs.reset.Reset;
 
 /** Keeps the one cluster that is in use: cleaned for the next attempt where that can be proved, else started anew. */
@@ -30,11 +30,12 @@ public final class Clusters implements AutoCloseable {
     private final Spare spare;
     private volatile Optional<Live> live = Optional.empty();
     private Optional<Attempt> last = Optional.empty();
-    /** The lab of the attempt before the last one, if that spoilt its servers. */
-    private Optional<LabId> scarring = Optional.empty();
+    /** What may make a spare of the servers of the last attempt. */
+    private Optional<Mending> mending = Optional.empty();
     /** What ends a cluster that was given up for a spare one. */
     private Optional<Thread> ending = Optional.empty();
 
+    private boolean looksAhead;
     private volatile boolean ended;
 
     public Clusters(Backend backend, Run run) {
@@ -58,14 +59,13 @@ public final class Clusters implements AutoCloseable {
 
     /**
      * Begins an attempt on the cluster that is there, if it has the shape and can be proved clean, else on a new one. On the
-     * spare one if that stands ready, even if servers run again that were down when it was wanted: one of the two has to go.
+     * spare one if that stands ready, even if servers run again that were down when it was wanted: one of the two has to go,
+     * unless we {@link #lookAhead}.
      */
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
-        boolean fits = live.isPresent() && live.get().cluster().spec().equals(lab.cluster(lab.given(seed)));
-        scarring = last.filter(attempt -> fits && isScarred(attempt))
-                .map(attempt -> attempt.lab().id());
-        if (fits && last.isPresent() && !spare.isReady()) {
+        boolean fits = last.isPresent() && last.get().cluster().spec().equals(lab.cluster(lab.given(seed)));
+        if (fits && (looksAhead || !spare.isReady())) {
             progress.phase("cleaning the cluster");
             Cleanness cleanness = Reset.clean(last.get().bench());
             if (cleanness instanceof Cleanness.Clean) {
@@ -74,12 +74,17 @@ public final class Clusters implements AutoCloseable {
                 last = Optional.empty();
                 return remembered(Attempt.begin(lab, before, seed));
             }
-            LOG.warn("a new cluster is started, since the old one is scarred: {}", cleanness);
+            LOG.warn("another cluster is taken, since the old one is scarred: {}", cleanness);
         }
-        return beginFresh(lab, seed, progress);
+        Attempt attempt = beginFresh(lab, seed, progress);
+        if (looksAhead && (fits || isScarred(attempt))) {
+            mending = Mending.from(attempt.bench());
+            spareFor(attempt);
+        }
+        return attempt;
     }
 
-    /** Begins an attempt on a cluster that nobody has used. */
+    /** Begins an attempt on another cluster than the one that is there. */
     public synchronized Attempt beginFresh(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
         fresh(lab.cluster(lab.given(seed)), progress);
@@ -109,9 +114,10 @@ public final class Clusters implements AutoCloseable {
     private void forget() {
         last.ifPresent(Attempt::close);
         last = Optional.empty();
+        mending = Optional.empty();
     }
 
-    /** A ready cluster of that shape that nobody has used. */
+    /** A ready cluster of that shape that nobody has used, or that was mended since. */
     public synchronized Live fresh(ClusterSpec shape, Progress progress) {
         if (ended) {
             drop();
@@ -120,7 +126,7 @@ public final class Clusters implements AutoCloseable {
         try {
             Optional<Cluster> ready = spare.take(shape, progress);
             if (ready.isPresent()) {
-                dropMeanwhile();
+                mending.ifPresentOrElse(this::mendMeanwhile, this::dropMeanwhile);
                 watch(ready.get());
             } else {
                 drop();
@@ -153,13 +159,12 @@ public final class Clusters implements AutoCloseable {
     }
 
     /**
-     * The same as soon as an attempt has begun, if it is likely to spoil its servers: every attempt at its lab does, or the one
-     * before did. For a grader, which does not pause between attempts.
+     * For a grader, which does not pause between attempts. While this is on, a spare is brought up as soon as an attempt has
+     * begun that is likely to spoil its servers: every attempt on that shape does, or the one before did. The spare is kept until
+     * it is needed, and servers that can be mended become the next one.
      */
-    public synchronized void spareIfLikelyScarred() {
-        last.filter(attempt -> isScarred(attempt)
-                        || scarring.equals(Optional.of(attempt.lab().id())))
-                .ifPresent(this::spareFor);
+    public synchronized void lookAhead(boolean on) {
+        looksAhead = on;
     }
 
     private static boolean isScarred(Attempt attempt) {
@@ -212,7 +217,18 @@ public final class Clusters implements AutoCloseable {
         live = Optional.empty();
     }
 
-    /** The same for whoever has another one already, and need not wait until servers and clients have ended. */
+    /** Gives the cluster in use to the spare. */
+    private void mendMeanwhile(Mending how) {
+        Lab lab = last.orElseThrow().lab();
+        Live spoilt = live.orElseThrow();
+        last = Optional.empty();
+        live = Optional.empty();
+        mending = Optional.empty();
+        spoilt.watch().close();
+        spare.mend(spoilt.cluster(), how, cluster -> warm(lab, cluster));
+    }
+
+    /** Ends it for whoever has another one already, and need not wait until servers and clients have ended. */
     private void dropMeanwhile() {
         Optional<Thread> earlier = ending;
         Optional<Attempt> attempt = last;

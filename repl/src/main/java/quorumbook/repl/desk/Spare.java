@@ -2,6 +2,7 @@ package quorumbook.repl.desk;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -17,10 +18,12 @@ import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.reset.Cleanness;
+import quorumbook.labs.reset.Mending;
 
 /**
- * A second cluster, brought up in the background while the first one is in use and can be of no use for another attempt. At
- * most one at a time; it belongs to whoever takes it. Guarded by itself.
+ * A second cluster, brought up or mended in the background while the first one is in use and can be of no use for another
+ * attempt. At most one at a time; it belongs to whoever takes it. Guarded by itself.
  */
 final class Spare implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Spare.class);
@@ -55,8 +58,36 @@ final class Spare implements AutoCloseable {
         if (shape instanceof HandInstalled || !Room.isThereFor(shape)) {
             return;
         }
-        FutureTask<Cluster> cluster = new FutureTask<>(
-                () -> warmed(backend.bringUp(shape, run, READY, Progress.silent(), launched -> {}), warming));
+        make(shape, () -> brandNew(shape, warming));
+    }
+
+    /** Begins to make one of a cluster that was used, which is ours from now on. If that fails a new one takes its place. */
+    synchronized void mend(Cluster spoilt, Mending mending, Warming warming) {
+        close();
+        make(spoilt.spec(), () -> {
+            try {
+                return warmed(spoilt, cluster -> {
+                    if (mending.mend() instanceof Cleanness.Scarred scarred) {
+                        throw new ClusterException(scarred.why());
+                    }
+                    warming.warm(cluster);
+                });
+            } catch (Exception e) {
+                if (e instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                LOG.warn("a new spare is started, since the old cluster is not mended: {}", e.toString());
+                return brandNew(spoilt.spec(), warming);
+            }
+        });
+    }
+
+    private Cluster brandNew(ClusterSpec shape, Warming warming) throws Exception {
+        return warmed(backend.bringUp(shape, run, READY, Progress.silent(), launched -> {}), warming);
+    }
+
+    private void make(ClusterSpec shape, Callable<Cluster> how) {
+        FutureTask<Cluster> cluster = new FutureTask<>(how);
         Thread thread = new Thread(cluster, "quorumbook-spare");
         thread.setDaemon(true);
         making = Optional.of(new Making(shape, cluster, thread));

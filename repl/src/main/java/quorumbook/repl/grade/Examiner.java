@@ -86,7 +86,7 @@ public final class Examiner implements Examining {
                 book, station.clusters(), screen -> languages.apply(station, screen), limits, station::close);
     }
 
-    /** From now on, where submissions spoil their servers, those for the next one are started while this one is judged. */
+    /** From now on, where submissions spoil their servers, those for the next one are made ready while this one is judged. */
     public void lookAhead() {
         looksAhead = true;
     }
@@ -105,6 +105,7 @@ public final class Examiner implements Examining {
 
     private Examined examine(LessonId exercise, String submission, long seed, boolean withSpare)
             throws InterruptedException {
+        clusters.lookAhead(withSpare);
         Laps laps = new Laps();
         AtomicReference<Optional<Sitting>> begun = new AtomicReference<>(Optional.empty());
         Runnable flooded = () -> Objects.requireNonNull(begun.get())
@@ -119,10 +120,9 @@ public final class Examiner implements Examining {
             desk.open(exercise, seed, 0);
             Attempt attempt = attempt(desk);
             made = Optional.of(attempt);
-            laps.lap(before.equals(Optional.of(attempt.cluster())) ? Stage.RESET : Stage.SERVERS);
-            if (withSpare) {
-                clusters.spareIfLikelyScarred();
-            }
+            Stage waiting = before.equals(Optional.of(attempt.cluster())) ? Stage.RESET : Stage.SERVERS;
+            laps.lap(waiting);
+            laps.move(attempt.preparation(), waiting, Stage.PREPARING);
             Sitting sitting =
                     new Sitting(Dialogue.unattended(desk), clock, limits, () -> Patience.begin(desk.languages()::cpu));
             begun.set(Optional.of(sitting));

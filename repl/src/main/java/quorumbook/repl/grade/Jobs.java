@@ -11,21 +11,20 @@ public final class Jobs {
 
     private Jobs() {}
 
-    /**
-     * Whether so many jobs leave room for a spare cluster each. To start one is as much work as a job: where all processors
-     * have theirs, it would only slow down the submissions that are being judged.
-     */
-    public static boolean leaveRoomForSpares(int jobs) {
-        return jobs <= here() / 2;
+    /** Whether each of so many jobs has a spare cluster: if it may have another paper to judge, and the memory holds both. */
+    public static boolean haveSpares(int jobs, int papers) {
+        return papers > jobs && 2L * jobs <= fitting();
     }
 
     /** One for each processor, as far as the memory goes. */
     public static int here() {
-        int processors = Runtime.getRuntime().availableProcessors();
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
-            long fitting = (system.getTotalMemorySize() - MEMORY_OF_THE_REST) / MEMORY_OF_ONE;
-            return (int) Math.max(1, Math.min(processors, fitting));
-        }
-        return processors;
+        return (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), fitting()));
+    }
+
+    /** How many the memory holds; one for each processor if it is not known. */
+    private static long fitting() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
+                ? (system.getTotalMemorySize() - MEMORY_OF_THE_REST) / MEMORY_OF_ONE
+                : Runtime.getRuntime().availableProcessors();
     }
 }

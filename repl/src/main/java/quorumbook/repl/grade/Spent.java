@@ -38,6 +38,11 @@ public record Spent(Map<Stage, Duration> times) {
         return sum;
     }
 
+    /** Zero if nothing went into it. */
+    public Duration on(Stage stage) {
+        return times.getOrDefault(stage, Duration.ZERO);
+    }
+
     public Duration total() {
         return times.values().stream().reduce(Duration.ZERO, Duration::plus);
     }

@@ -4,6 +4,8 @@ package quorumbook.repl.grade;
 public enum Stage {
     SERVERS("starting servers"),
     RESET("cleaning them"),
+    /** What a lab does on ready servers before the learner's first line. */
+    PREPARING("preparing the exercise"),
     /** Until the one that runs the learner's snippets is there; those of copies belong to the checks that want them. */
     JVM("the learner's JVM"),
     SUBMISSION("the submission"),

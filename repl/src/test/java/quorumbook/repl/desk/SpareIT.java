@@ -66,17 +66,29 @@ class SpareIT {
     }
 
     @Test
-    void aGraderHasASpareAheadForAsLongAsAttemptsSpoilTheirServers() throws Exception {
+    void aGraderKeepsItsSpareForTheAttemptThatNeedsIt() throws Exception {
+        clusters.lookAhead(true);
         spoil();
-        clusters.begin(lab, 2, Progress.silent());
-
-        clusters.spareIfLikelyScarred();
+        Cluster second = clusters.begin(lab, 2, Progress.silent()).cluster();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
 
-        clusters.begin(lab, 3, Progress.silent());
-        clusters.spareIfLikelyScarred();
+        assertThat(spoil()).isSameAs(second);
         List<String> phases = new CopyOnWriteArrayList<>();
-        clusters.beginFresh(lab, 4, phases::add);
+        Attempt next = clusters.begin(lab, 3, phases::add);
+
+        assertThat(next.cluster()).isNotSameAs(second);
+        assertThat(phases).contains("waiting for the spare servers");
+    }
+
+    @Test
+    void aGraderStartsNoSpareWhileNobodySpoilsServers() throws Exception {
+        clusters.lookAhead(true);
+        clusters.begin(lab, 1, Progress.silent());
+        clusters.begin(lab, 2, Progress.silent());
+
+        List<String> phases = new CopyOnWriteArrayList<>();
+        clusters.beginFresh(lab, 3, phases::add);
+
         assertThat(phases).isNotEmpty().doesNotContain("waiting for the spare servers");
     }
 
