@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -31,7 +33,8 @@ import quorumbook.repl.grade.Examined;
 /**
  * One runtime in which several exercises are proved side by side, each at a bench with a cluster of its own: much of a proof is
  * waiting for elections and sessions. {@code -Dbenches=1} proves one after the other; usually there are as many as leave
- * two processors to each, since there are two runtimes. Whoever has nothing left helps in the other hall.
+ * two processors to each, since there are two runtimes. Whoever has nothing left helps in the other hall, and at last
+ * with the sittings that others have begun.
  */
 final class ProofHall implements AutoCloseable {
     private static final int BENCHES =
@@ -49,6 +52,9 @@ final class ProofHall implements AutoCloseable {
     private final String runtime;
     private final Program program;
     private final ConcurrentLinkedDeque<List<Task>> sittings;
+    /** What is left of each sitting that was begun, and that several benches can share. */
+    private final List<Queue<Task>> shared = new CopyOnWriteArrayList<>();
+
     private final List<Thread> benches = new ArrayList<>();
 
     /**
@@ -182,6 +188,14 @@ final class ProofHall implements AutoCloseable {
     private void workEverywhere(boolean longest) {
         work(longest);
         OPEN.forEach(hall -> hall.work(longest));
+        OPEN.forEach(ProofHall::help);
+    }
+
+    /** Else a processor would idle while the last exercise is proved, which may be the longest. */
+    private void help() {
+        try (ProofBench bench = new ProofBench(program)) {
+            shared.forEach(left -> judge(bench, left));
+        }
     }
 
     private void work(boolean longest) {
@@ -189,17 +203,19 @@ final class ProofHall implements AutoCloseable {
         try (ProofBench bench = new ProofBench(program)) {
             List<Task> tasks = next.get();
             while (tasks != null) {
+                Queue<Task> left = new ConcurrentLinkedQueue<>(tasks);
                 if (tasks.get(0).lab().cluster() instanceof HandInstalled) {
-                    byHand(bench, tasks);
+                    byHand(bench, left);
                 } else {
-                    judge(bench, tasks);
+                    shared.add(left);
+                    judge(bench, left);
                 }
                 tasks = next.get();
             }
         }
     }
 
-    private static void byHand(ProofBench bench, List<Task> tasks) {
+    private static void byHand(ProofBench bench, Queue<Task> tasks) {
         ONE_BY_HAND.acquireUninterruptibly();
         try {
             judge(bench, tasks);
@@ -209,8 +225,8 @@ final class ProofHall implements AutoCloseable {
         }
     }
 
-    private static void judge(ProofBench bench, List<Task> tasks) {
-        for (Task task : tasks) {
+    private static void judge(ProofBench bench, Queue<Task> tasks) {
+        for (Task task = tasks.poll(); task != null; task = tasks.poll()) {
             long begun = System.nanoTime();
             try {
                 ProofBench.Tried tried = bench.examine(task.lab(), task.submission(), task.seed());
@@ -231,6 +247,7 @@ final class ProofHall implements AutoCloseable {
     public void close() {
         OPEN.remove(this);
         sittings.clear();
+        shared.clear();
         benches.forEach(Thread::interrupt);
         program.close();
     }

@@ -6,13 +6,16 @@ import java.util.Optional;
 import quorumbook.answers.Submissions.Submission;
 
 /**
- * Which runtime's turn a wrong answer is. By itself a proof has every submission in both runtimes. Where
+ * Which runtime's turn a submission is. By itself a proof has every submission in both runtimes. Where
  * {@code QUORUMBOOK_PROOF_TURN} is a number, as in our CI, every other wrong answer of an exercise is proved in containers and
- * the rest as processes; another number of the other parity swaps them. Right answers, and nothing at all, are proved in both.
+ * the rest as processes, and so are the further right answers; another number of the other parity swaps them. The answer that
+ * learners are shown, and nothing at all, are proved in both.
  *
  * @param number empty: all are proved everywhere
  */
 record Turn(Optional<Integer> number) {
+    private static final String SHOWN = "answer";
+
     static Turn ofThisRun() {
         return new Turn(
                 Optional.ofNullable(System.getenv("QUORUMBOOK_PROOF_TURN")).map(Integer::valueOf));
@@ -23,10 +26,12 @@ record Turn(Optional<Integer> number) {
         if (number.isEmpty()) {
             return submissions;
         }
-        int next = number.get() + (runtime.equals("containers") ? 1 : 0);
+        int nextWrong = number.get() + (runtime.equals("containers") ? 1 : 0);
+        int nextRight = nextWrong;
         List<Submission> proved = new ArrayList<>();
         for (Submission submission : submissions) {
-            if (submission.caughtBy().isEmpty() || next++ % 2 == 0) {
+            boolean inBoth = submission.isNothing() || submission.name().equals(SHOWN);
+            if (inBoth || (submission.isRight() ? nextRight++ : nextWrong++) % 2 == 0) {
                 proved.add(submission);
             }
         }

@@ -11,7 +11,7 @@ import quorumbook.labs.Verdict.Outcome;
 
 class TurnTest {
     private static final List<Submission> ALL = List.of(
-            one("right", Outcome.PASS, null), one("nothing", Outcome.FAIL, null), wrong("a"), wrong("b"), wrong("c"));
+            one("answer", Outcome.PASS, null), one("nothing", Outcome.FAIL, null), wrong("a"), wrong("b"), wrong("c"));
 
     @Test
     void withoutATurnEverythingIsProvedEverywhere() {
@@ -23,10 +23,20 @@ class TurnTest {
 
     @Test
     void eachWrongAnswerIsProvedInOneRuntimeAndNextTimeInTheOther() {
-        assertThat(names(6, "processes")).containsExactly("right", "nothing", "a", "c");
-        assertThat(names(6, "containers")).containsExactly("right", "nothing", "b");
-        assertThat(names(7, "processes")).containsExactly("right", "nothing", "b");
-        assertThat(names(7, "containers")).containsExactly("right", "nothing", "a", "c");
+        assertThat(names(6, "processes")).containsExactly("answer", "nothing", "a", "c");
+        assertThat(names(6, "containers")).containsExactly("answer", "nothing", "b");
+        assertThat(names(7, "processes")).containsExactly("answer", "nothing", "b");
+        assertThat(names(7, "containers")).containsExactly("answer", "nothing", "a", "c");
+    }
+
+    @Test
+    void eachFurtherRightAnswerIsProvedInOneRuntime() {
+        Submission one = one("answer-by-code", Outcome.PASS, null);
+        Submission other = one("answer-by-hand", Outcome.PASS, null);
+        Turn turn = new Turn(Optional.of(0));
+
+        assertThat(turn.in("processes", List.of(one, other))).containsExactly(one);
+        assertThat(turn.in("containers", List.of(one, other))).containsExactly(other);
     }
 
     private static List<String> names(int turn, String runtime) {
