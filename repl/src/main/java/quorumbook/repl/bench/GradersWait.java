@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import quorumbook.labs.Lab;
-import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.reset.Reset;
 import quorumbook.lessons.LessonId;
@@ -51,9 +51,9 @@ final class GradersWait implements Contest {
         return new Figure(name, "a grader's wait for servers, " + jobs, Unit.SECONDS, new Goal.Below(NONE));
     }
 
-    /** Whether a right answer does; servers that a learner installs are nothing that we could have ready. */
+    /** Whether every answer does, and the next one needs servers that run. */
     static boolean spoilsServers(Lab lab) {
-        return Reset.scar(lab.cluster()).isPresent() && !(lab.cluster() instanceof HandInstalled);
+        return Reset.scar(lab.cluster()).isPresent() && lab.cluster().initially() == Initially.RUNNING;
     }
 
     @Override

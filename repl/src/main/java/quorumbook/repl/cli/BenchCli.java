@@ -22,7 +22,7 @@ import quorumbook.repl.terminal.PlainScreen;
         description =
                 "Measure start-up, snippets, servers, checks, faults and resets against how it is done without us.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Takes a quarter of an hour with all figures. Exits with 0 whatever the figures are."})
+        footer = {"", "Takes half an hour or more with all figures. Exits with 0 whatever the figures are."})
 final class BenchCli implements Callable<Integer> {
     @Option(
             names = "--only",
