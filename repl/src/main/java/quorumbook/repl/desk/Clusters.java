@@ -41,7 +41,7 @@ public final class Clusters implements AutoCloseable {
     public Clusters(Backend backend, Run run) {
         this.backend = backend;
         this.run = run;
-        this.spare = new Spare(backend, run);
+        this.spare = new Spare(backend, run, Clock.systemUTC());
     }
 
     /** A running cluster and the watch over it. */

@@ -1,6 +1,8 @@
 package quorumbook.repl.desk;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -29,18 +31,25 @@ final class Spare implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Spare.class);
     private static final Duration READY = Duration.ofSeconds(120);
     private static final Duration STILL_READY = Duration.ofSeconds(10);
+    /** Servers that served so short a time ago, and all still run, are not asked again: a grader would wait for it each time. */
+    private static final Duration JUST_NOW = Duration.ofSeconds(5);
 
     private final Backend backend;
     private final Run run;
+    private final InstantSource clock;
     private volatile Optional<Making> making = Optional.empty();
 
-    Spare(Backend backend, Run run) {
+    Spare(Backend backend, Run run, InstantSource clock) {
         this.backend = backend;
         this.run = run;
+        this.clock = clock;
     }
 
     /** One that is being brought up, or is ready. */
-    private record Making(ClusterSpec shape, FutureTask<Cluster> cluster, Thread thread) {}
+    private record Making(ClusterSpec shape, FutureTask<Made> made, Thread thread) {}
+
+    /** One that is ready, and when it was seen to be. */
+    private record Made(Cluster cluster, Instant seen) {}
 
     /** What is done to a cluster once it is ready. */
     @FunctionalInterface
@@ -87,10 +96,10 @@ final class Spare implements AutoCloseable {
     }
 
     private void make(ClusterSpec shape, Callable<Cluster> how) {
-        FutureTask<Cluster> cluster = new FutureTask<>(how);
-        Thread thread = new Thread(cluster, "quorumbook-spare");
+        FutureTask<Made> made = new FutureTask<>(() -> new Made(how.call(), clock.instant()));
+        Thread thread = new Thread(made, "quorumbook-spare");
         thread.setDaemon(true);
-        making = Optional.of(new Making(shape, cluster, thread));
+        making = Optional.of(new Making(shape, made, thread));
         thread.start();
     }
 
@@ -112,13 +121,13 @@ final class Spare implements AutoCloseable {
         }
         progress.phase("waiting for the spare servers");
         try {
-            Cluster cluster = making.get().cluster().get();
+            Made made = making.get().made().get();
             making = Optional.empty();
-            if (isAsNew(cluster)) {
-                return Optional.of(cluster);
+            if (isAsNew(made)) {
+                return Optional.of(made.cluster());
             }
             LOG.warn("the spare of {} was not as it should be", shape.describe());
-            cluster.close();
+            made.cluster().close();
         } catch (ExecutionException e) {
             making = Optional.empty();
             LOG.warn("no spare of {}", shape.describe(), e.getCause());
@@ -130,15 +139,20 @@ final class Spare implements AutoCloseable {
     }
 
     boolean isReady() {
-        return making.filter(each -> each.cluster().isDone()).isPresent();
+        return making.filter(each -> each.made().isDone()).isPresent();
     }
 
-    /** It has stood there for a while: what was true when it was brought up has to be seen again. */
-    private static boolean isAsNew(Cluster cluster) {
+    /** If it has stood there for a while, what was true when it was brought up has to be seen again. */
+    private boolean isAsNew(Made made) {
+        Cluster cluster = made.cluster();
         Condition due = cluster.spec().initially() == Initially.RUNNING ? Condition.RUNNING : Condition.STOPPED;
         if (!cluster.spec().nodes().stream().allMatch(node -> cluster.condition(node.id()) == due)) {
             return false;
         }
+        return clock.instant().isBefore(made.seen().plus(JUST_NOW)) || stillServes(cluster);
+    }
+
+    private static boolean stillServes(Cluster cluster) {
         try {
             Readiness.confirm(cluster, STILL_READY);
             return true;
@@ -160,7 +174,7 @@ final class Spare implements AutoCloseable {
         given.thread().interrupt();
         boolean interrupted = Thread.interrupted();
         try {
-            given.cluster().get().close();
+            given.made().get().cluster().close();
         } catch (ExecutionException | CancellationException e) {
             LOG.debug("the spare was given up before it was ready", e);
         } catch (InterruptedException e) {

@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
@@ -156,6 +161,31 @@ class SpareIT {
 
         assertThat(next.cluster().condition(SERVER)).isEqualTo(Condition.RUNNING);
         assertThat(clusterFolders()).isEqualTo(1);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no process can be frozen there")
+    void aSpareIsAskedAgainOnlyIfItHasStoodForAWhile() throws Exception {
+        takeFrozenAfter(Duration.ofSeconds(1)).orElseThrow().close();
+
+        assertThat(takeFrozenAfter(Duration.ofMinutes(1))).isEmpty();
+        assertThat(servers()).isEmpty();
+    }
+
+    /** Frozen behind our back, a server seems to run: only who asks it finds out. */
+    private Optional<Cluster> takeFrozenAfter(Duration standing) throws Exception {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        try (Spare spare = new Spare(clusters.backend(), program.run(), now::get)) {
+            spare.want(lab.cluster(), cluster -> {});
+            assertThat(Eventually.holds(PATIENCE, spare::isReady)).isTrue();
+            String pid = Long.toString(servers().get(0).pid());
+            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + pid)
+                            .start()
+                            .waitFor())
+                    .isZero();
+            now.set(Instant.EPOCH.plus(standing));
+            return spare.take(lab.cluster(), Progress.silent());
+        }
     }
 
     @Test
