@@ -10,7 +10,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Kept;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
-import quorumbook.labs.observe.StoredZxid;
+import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 
 /**
@@ -50,7 +50,7 @@ public record SetBack(Kept kept) implements Fault {
     }
 
     private static String lastTransaction(Cluster cluster, NodeId node) {
-        Optional<Zxid> last = StoredZxid.of(cluster, node);
+        Optional<Zxid> last = Stored.on(cluster, node).lastZxid();
         return last.map(Zxid::toString).orElse("none");
     }
 

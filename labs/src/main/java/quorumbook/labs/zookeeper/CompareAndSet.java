@@ -25,7 +25,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
-import quorumbook.labs.observe.ValueWritten;
+import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.workload.TreeWalk;
@@ -137,7 +137,7 @@ public final class CompareAndSet implements Lab {
         Zxid created =
                 Zxid.of(Long.parseLong(bench.history().noted(race.created()).orElseThrow()));
         String values =
-                ValueWritten.to(race.path(bench.given(), trial), created, bench.cluster(), NodeId.zk(1)).stream()
+                Stored.on(bench.cluster(), NodeId.zk(1)).valuesOf(race.path(bench.given(), trial), created).stream()
                         .limit(MOST_WRITES)
                         // No number is longer; what is none may be as long as it likes.
                         .map(write -> write.value()

@@ -31,9 +31,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.SessionEnd;
-import quorumbook.labs.observe.SessionEnds;
-import quorumbook.labs.observe.StoredZxid;
-import quorumbook.labs.observe.ValueWritten;
+import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.workload.TreeWalk;
 
@@ -103,19 +101,21 @@ public final class LaterElection implements Lab {
         List<Event> now = EnsembleLook.see(bench);
         List<Event> seen = new ArrayList<>(EnsembleLook.earlierReigns(bench));
         seen.addAll(now);
+        Stored onThird = Stored.on(bench.cluster(), THIRD);
         for (NodeSpec server : bench.cluster().spec().nodes()) {
             if (bench.cluster().condition(server.id()) != Condition.RUNNING) {
-                StoredZxid.of(bench.cluster(), server.id())
+                Stored stored = server.id().equals(THIRD) ? onThird : Stored.on(bench.cluster(), server.id());
+                stored.lastZxid()
                         .ifPresent(zxid -> seen.add(new Event.Noted(
                                 bench.clock().instant(), Standing.storedOf(server.id()), zxid.toString())));
             }
         }
-        SessionEnds.all(bench.cluster(), THIRD).stream()
+        onThird.sessionEnds().stream()
                 .filter(SessionEnd::expired)
                 .forEach(end -> seen.add(new Event.Noted(
                         bench.clock().instant(), Standing.EXPIRED, end.zxid().toString())));
         if (fourthServes(seen)) {
-            lastWrite(bench).ifPresent(seen::add);
+            lastWrite(bench, onThird).ifPresent(seen::add);
             seen.add(onFourth(bench));
         }
         return bench.historyWith(seen);
@@ -129,8 +129,8 @@ public final class LaterElection implements Lab {
     }
 
     /** What the ledger was given last while zk3 led: whoever writes to it later hides that from clients. */
-    private static Optional<Event> lastWrite(Bench bench) {
-        return ValueWritten.to(bench.given().value("ledger"), Zxid.of(0), bench.cluster(), THIRD).stream()
+    private static Optional<Event> lastWrite(Bench bench, Stored onThird) {
+        return onThird.valuesOf(bench.given().value("ledger"), Zxid.of(0)).stream()
                 .reduce((earlier, later) -> later)
                 .map(write -> new Event.Noted(
                         bench.clock().instant(),

@@ -19,7 +19,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Recorder;
-import quorumbook.labs.observe.SessionEnds;
+import quorumbook.labs.observe.Stored;
 
 /**
  * What happens to eight copies in a trial. They come one after the other, so that their order is known; each that acquires
@@ -83,7 +83,7 @@ final class LockStory implements AutoCloseable {
         notes.note(LockTrial.WITHOUT_ZNODE, copy(roles.losesItsZnode()).name());
         bench.programs().expect(COPIES);
         boolean whole = queueForms() && aWaiterDies() && holdersFollow() && restEnds();
-        copies.requireSessions(SessionEnds.all(cluster, NodeId.zk(1)));
+        copies.requireSessions(Stored.on(cluster, NodeId.zk(1)).sessionEnds());
         notes.note(LockTrial.ENDED, whole ? LockTrial.WHOLE : "early");
     }
 

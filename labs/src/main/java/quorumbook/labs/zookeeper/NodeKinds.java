@@ -24,7 +24,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.labs.observe.SessionEnds;
+import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.workload.TreeWalk;
 import quorumbook.labs.workload.WatchQueue;
@@ -152,7 +152,9 @@ public final class NodeKinds implements Lab {
     private static List<Event> sessionEnds(Bench bench) {
         Zxid created =
                 Zxid.of(Long.parseLong(bench.history().noted(PARENT_CZXID).orElseThrow()));
-        return SessionEnds.of(bench.cluster(), NodeId.zk(1)).entrySet().stream()
+        Map<Long, Zxid> ends = new LinkedHashMap<>();
+        Stored.on(bench.cluster(), NodeId.zk(1)).sessionEnds().forEach(end -> ends.put(end.session(), end.zxid()));
+        return ends.entrySet().stream()
                 .filter(end -> end.getValue().compareTo(created) > 0)
                 .<Event>map(end -> new Event.Noted(
                         bench.clock().instant(),

@@ -87,7 +87,7 @@ class TxnLogTest {
                 .isEmpty();
     }
 
-    private static byte[] log(long... zxids) {
+    static byte[] log(long... zxids) {
         return file(LongStream.of(zxids)
                 .mapToObj(zxid -> txn(0x10001L, 5, zxid, 1, 1))
                 .toArray(byte[][]::new));

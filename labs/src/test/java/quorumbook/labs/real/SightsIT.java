@@ -37,8 +37,8 @@ import quorumbook.labs.observe.PartitionLook;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.SessionEnd;
-import quorumbook.labs.observe.SessionEnds;
 import quorumbook.labs.observe.SessionSight;
+import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Watches;
 
 /** What real servers tell about sessions, watches and replicas. */
@@ -84,7 +84,7 @@ class SightsIT {
 
             List<SessionEnd> ends = Eventually.look(
                             PATIENCE,
-                            () -> SessionEnds.all(servers.cluster(), NodeId.zk(1)),
+                            () -> Stored.on(servers.cluster(), NodeId.zk(1)).sessionEnds(),
                             found -> found.stream().anyMatch(end -> end.session() == lost))
                     .value();
             assertThat(ends)

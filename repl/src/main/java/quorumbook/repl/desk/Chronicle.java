@@ -15,7 +15,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.observe.ControllerReign;
 import quorumbook.labs.observe.ElectionLog;
 import quorumbook.labs.observe.Observation;
-import quorumbook.labs.observe.SessionEnds;
+import quorumbook.labs.observe.Stored;
 import quorumbook.repl.timeline.Timeline;
 
 /**
@@ -97,7 +97,7 @@ final class Chronicle {
                 : attempt.cluster().spec().nodes().stream()
                         .map(NodeSpec::id)
                         .filter(id -> id.kind() == NodeId.Kind.ZK)
-                        .flatMap(id -> SessionEnds.all(attempt.cluster(), id).stream())
+                        .flatMap(id -> Stored.on(attempt.cluster(), id).sessionEnds().stream())
                         .filter(end -> opened.contains(end.session()))
                         .distinct()
                         .<Event>map(end -> new Event.SessionEnded(end.at(), end.session(), end.zxid(), end.expired()))

@@ -1,0 +1,85 @@
+package quorumbook.labs.observe;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+
+/**
+ * The transactions that a ZooKeeper server has on its disk, whether it runs or not; what has been done is there before anybody
+ * hears of it. The server log names the files, the files say the rest. Each is read once: a container takes some 60 ms to give
+ * one out.
+ */
+public final class Stored {
+    private static final String FOLDER = "version-2/";
+    private static final Pattern LOG_FILE = Pattern.compile("Creating new log file: (log\\.\\p{XDigit}+)$");
+    private static final Pattern SNAPSHOT =
+            Pattern.compile("Snapshotting: 0x\\p{XDigit}+ to \\S*(snapshot\\.\\p{XDigit}+)$");
+
+    private final List<byte[]> logs;
+    private final Optional<Zxid> lastZxid;
+
+    private Stored(List<byte[]> logs, Optional<Zxid> lastZxid) {
+        this.logs = logs;
+        this.lastZxid = lastZxid;
+    }
+
+    /** As the files are now. */
+    public static Stored on(Cluster cluster, NodeId server) {
+        return of(cluster.serverLog(server), file -> cluster.dataFile(server, FOLDER + file));
+    }
+
+    /** @param disk the content of a file by its name; empty if it is gone */
+    static Stored of(List<String> serverLog, Function<String, Optional<byte[]>> disk) {
+        List<byte[]> logs = names(serverLog, LOG_FILE)
+                .flatMap(file -> disk.apply(file).stream())
+                .toList();
+        Optional<Zxid> logged =
+                logs.stream().flatMap(log -> TxnLog.last(log).stream()).max(Comparator.naturalOrder());
+        Optional<Zxid> snapshot = names(serverLog, SNAPSHOT)
+                .filter(file -> logged.isEmpty() || named(file).compareTo(logged.get()) > 0)
+                .filter(file -> disk.apply(file).isPresent())
+                .map(Stored::named)
+                .max(Comparator.naturalOrder());
+        return new Stored(logs, snapshot.or(() -> logged));
+    }
+
+    /** With that one the server would come to its next election. Empty if it has stored nothing yet. */
+    public Optional<Zxid> lastZxid() {
+        return lastZxid;
+    }
+
+    /**
+     * Which transaction ended each session, oldest first. What clients see does not tell a closed session from znodes that were
+     * deleted together.
+     */
+    public List<SessionEnd> sessionEnds() {
+        return logs.stream().flatMap(log -> TxnLog.sessionEnds(log).stream()).toList();
+    }
+
+    /** The values that the znode was given after that transaction, oldest first. */
+    public List<ValueWritten> valuesOf(String path, Zxid since) {
+        return logs.stream()
+                .flatMap(log -> TxnLog.valuesWritten(log).stream())
+                .filter(write -> write.path().equals(path) && write.zxid().compareTo(since) > 0)
+                .toList();
+    }
+
+    private static Stream<String> names(List<String> lines, Pattern pattern) {
+        return lines.stream()
+                .map(line -> pattern.matcher(line.strip()))
+                .filter(Matcher::find)
+                .map(matcher -> matcher.group(1))
+                .distinct();
+    }
+
+    /** The name of a snapshot is the last transaction that is in it for certain. */
+    private static Zxid named(String snapshot) {
+        return Zxid.parse(snapshot.substring(snapshot.indexOf('.') + 1));
+    }
+}
