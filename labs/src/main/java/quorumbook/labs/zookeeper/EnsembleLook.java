@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.Together;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.ElectionLog;
 import quorumbook.labs.observe.Observation;
@@ -67,6 +70,18 @@ final class EnsembleLook {
         return situation;
     }
 
+    /**
+     * Whether in that {@link #situation} the server leads, and each of the others follows or is down. A leader that wakes from a
+     * pause says for a moment that it leads; the one who has replaced it may be paused or cut off just then.
+     */
+    static boolean leadsAlone(NodeId leader, ClusterSpec spec, Map<String, String> situation) {
+        return Boolean.parseBoolean(situation.get(SETTLED))
+                && spec.nodes().stream()
+                        .map(NodeSpec::id)
+                        .allMatch(server -> (server.equals(leader) ? Set.of("leader") : Set.of("follower", "down"))
+                                .contains(situation.getOrDefault(server.toString(), "")));
+    }
+
     /** The servers after a wait, and whether they had come to rest. */
     private record Rest(Observation seen, boolean reached) {}
 
@@ -96,8 +111,7 @@ final class EnsembleLook {
 
     /** The latest epoch that any server has been in, as their disks say; 0 if none has been in one. */
     static long latestEpoch(Cluster cluster) {
-        return cluster.spec().nodes().stream()
-                .flatMap(server -> epoch(cluster, server.id()).stream())
+        return epochs(cluster).values().stream()
                 .mapToLong(Long::parseLong)
                 .max()
                 .orElse(0);
@@ -119,10 +133,10 @@ final class EnsembleLook {
             ElectionLog log = log(bench, server);
             logs.put(server, log);
             seen.addAll(elections(server, log));
-            epoch(bench.cluster(), server.id())
-                    .ifPresent(
-                            epoch -> seen.add(new Event.Noted(bench.clock().instant(), epochOf(server.id()), epoch)));
         }
+        epochs(bench.cluster())
+                .forEach((server, epoch) ->
+                        seen.add(new Event.Noted(bench.clock().instant(), epochOf(server), epoch)));
         logs.entrySet().stream()
                 .filter(each -> each.getValue().isCut())
                 .forEach(each -> seen.addAll(foundByLeader(each.getKey(), rest.seen(), logs)));
@@ -173,6 +187,14 @@ final class EnsembleLook {
     private static ElectionLog log(Bench bench, NodeSpec server) {
         List<String> lines = bench.cluster().serverLog(server.id());
         return ElectionLog.of(server.serverId(), lines, bench.clock().instant());
+    }
+
+    /** Of those that have been in one. */
+    private static Map<NodeId, String> epochs(Cluster cluster) {
+        Map<NodeId, String> epochs = new LinkedHashMap<>();
+        Together.map(cluster.spec().nodes(), server -> Map.entry(server.id(), epoch(cluster, server.id())))
+                .forEach(read -> read.getValue().ifPresent(epoch -> epochs.put(read.getKey(), epoch)));
+        return epochs;
     }
 
     private static Optional<String> epoch(Cluster cluster, NodeId server) {

@@ -92,7 +92,11 @@ public final class LaterElection implements Lab {
     @Override
     public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
         Map<String, String> situation = new LinkedHashMap<>(EnsembleLook.situation(bench));
-        situation.put(LaterSteps.EPOCH, Long.toString(EnsembleLook.latestEpoch(bench.cluster())));
+        // The disks tell whether zk3 has had a successor. While all are with zk3, five files need not be fetched for
+        // that.
+        if (!EnsembleLook.leadsAlone(THIRD, bench.cluster().spec(), situation)) {
+            situation.put(LaterSteps.EPOCH, Long.toString(EnsembleLook.latestEpoch(bench.cluster())));
+        }
         return situation;
     }
 

@@ -17,7 +17,7 @@ import quorumbook.labs.history.History;
  * @param thirdEpoch the last epoch that zk3 was in, if it was in one
  */
 record LaterSteps(List<Event> steps, OptionalLong thirdEpoch) {
-    /** The name under which an answer remembers the latest epoch that any server had been in. */
+    /** The name under which an answer remembers the latest epoch that any server had been in, unless zk3 led alone. */
     static final String EPOCH = "latest epoch";
 
     private static final String STARTED = "started";
