@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import quorumbook.labs.Attempt;
 import quorumbook.labs.Floor;
 import quorumbook.labs.Floor.Step;
 import quorumbook.labs.Lab;
@@ -88,6 +89,7 @@ final class FaultExercise implements Contest {
     @Override
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
         Desk open = desk.orElseThrow();
+        clearUp(open);
         long begun = System.nanoTime();
         open.open(lesson);
         open.attempt();
@@ -134,6 +136,15 @@ final class FaultExercise implements Contest {
 
     @Override
     public void close() {
-        desk.ifPresent(Desk::close);
+        desk.ifPresent(open -> {
+            try (open) {
+                clearUp(open);
+            }
+        });
+    }
+
+    /** A desk keeps the files of an attempt, as somebody's work. Ours are nobody's. */
+    private static void clearUp(Desk open) {
+        open.attemptNow().ifPresent(Attempt::clear);
     }
 }
