@@ -105,6 +105,8 @@ public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
         FOLLOWER("starts of a follower"),
         /** A server that is asked to end, until it is gone. */
         STOP("stops of a server"),
+        /** One that is killed, until it is gone. Not where a time-out runs meanwhile. */
+        KILL("kills of a server"),
         /** A broker that was killed is started, until it is in the ISR again. */
         BROKER("returns of a broker");
 

@@ -65,12 +65,14 @@ public final class LaterElection implements Lab {
 
     @Override
     public Floor floor() {
-        // Three at once, who elect; two at once, who follow, and stop; and one, for whom there is an election again.
+        // Three at once, who elect; two at once, who follow, and stop; the leader's end; and one, for whom there is an
+        // election again.
         return Floor.none()
                 .and("until a vote is final", Timeouts.FINAL_VOTE.multipliedBy(2))
                 .and(Floor.Step.SERVER, Floor.inTurn(3) + 1)
                 .and(Floor.Step.FOLLOWER, Floor.inTurn(2))
-                .and(Floor.Step.STOP, 1);
+                .and(Floor.Step.STOP, 1)
+                .and(Floor.Step.KILL, 1);
     }
 
     @Override

@@ -161,6 +161,9 @@ final class Prices {
 
     private void servers(Set<Step> steps, Map<Step, Duration> prices) throws InterruptedException {
         NodeId server = last(NodeId.Kind.ZK);
+        if (steps.contains(Step.KILL)) {
+            prices.put(Step.KILL, killed(server));
+        }
         if (steps.contains(Step.SERVER)) {
             Instant killed = Instant.now();
             prices.put(Step.SERVER, started(server, () -> takesPart(server, killed)));
@@ -173,6 +176,15 @@ final class Prices {
             cluster.stop(server);
             prices.put(Step.STOP, since(begun));
         }
+    }
+
+    private Duration killed(NodeId server) throws InterruptedException {
+        if (cluster.condition(server) != Condition.RUNNING) {
+            started(server, () -> role(server) != Role.SILENT);
+        }
+        long begun = System.nanoTime();
+        cluster.kill(server);
+        return since(begun);
     }
 
     private Duration started(NodeId server, Callable<Boolean> due) throws InterruptedException {

@@ -31,9 +31,10 @@ class PricesIT {
                     .fresh(Ensemble.standalone(), Progress.silent())
                     .cluster();
 
-            Map<Step, Duration> prices = Prices.of(Set.of(Step.READ, Step.WRITE, Step.PROGRAM, Step.SERVER), cluster);
+            Map<Step, Duration> prices =
+                    Prices.of(Set.of(Step.READ, Step.WRITE, Step.PROGRAM, Step.KILL, Step.SERVER), cluster);
 
-            assertThat(prices).containsOnlyKeys(Step.READ, Step.WRITE, Step.PROGRAM, Step.SERVER);
+            assertThat(prices).containsOnlyKeys(Step.READ, Step.WRITE, Step.PROGRAM, Step.KILL, Step.SERVER);
             assertThat(prices.values()).allSatisfy(price -> assertThat(price).isPositive());
             assertThat(prices.get(Step.PROGRAM)).isGreaterThan(prices.get(Step.READ));
             assertThat(prices.get(Step.SERVER)).isGreaterThan(prices.get(Step.WRITE));
