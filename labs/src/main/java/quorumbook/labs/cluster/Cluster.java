@@ -2,8 +2,10 @@ package quorumbook.labs.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A running cluster of real servers. Verbs return once their effect is proved and throw {@link ClusterException}, with a
@@ -19,6 +21,14 @@ public interface Cluster extends Rival.Running {
     Set<Capability> capabilities();
 
     Condition condition(NodeId node);
+
+    /**
+     * Of every node, for whoever asks often. What a verb has done shows at once; what happened unasked may show up to 0.2 s later
+     * than in {@link #condition}.
+     */
+    default Map<NodeId, Condition> conditions() {
+        return spec().nodes().stream().map(NodeSpec::id).collect(Collectors.toMap(id -> id, this::condition));
+    }
 
     /** Where a client on this machine reaches the node, the same for the life of the cluster. */
     Endpoint client(NodeId node);

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -114,11 +115,12 @@ public final class ClusterWatch implements AutoCloseable {
     private void look() {
         try {
             Instant asked = clock.instant();
-            Map<NodeId, Endpoint> servers = reachableServers();
+            Map<NodeId, Condition> before = cluster.conditions();
+            Map<NodeId, Endpoint> servers = reachableServers(before);
             Map<NodeId, Heard> sights =
                     bridged(asked, servers.keySet(), FourLetterWords.ask("srvr", servers, PATIENCE));
             KafkaSight.Answer brokers =
-                    kafka.isPresent() && anyBrokerRuns() ? kafka.get().look(PATIENCE) : KafkaSight.Answer.NONE;
+                    kafka.isPresent() && anyBrokerRuns(before) ? kafka.get().look(PATIENCE) : KafkaSight.Answer.NONE;
             latest = observation(asked, sights, brokers);
             subscribers.forEach(subscriber -> tell(subscriber, latest));
         } catch (InterruptedException e) {
@@ -151,27 +153,28 @@ public final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    private Map<NodeId, Endpoint> reachableServers() {
+    private Map<NodeId, Endpoint> reachableServers(Map<NodeId, Condition> conditions) {
         Map<NodeId, Endpoint> servers = new HashMap<>();
-        for (NodeSpec node : cluster.spec().nodes()) {
-            if (node.id().kind() == NodeId.Kind.ZK && runs(cluster.condition(node.id()))) {
-                servers.put(node.id(), cluster.client(node.id()));
+        conditions.forEach((node, condition) -> {
+            if (node.kind() == NodeId.Kind.ZK && runs(condition)) {
+                servers.put(node, cluster.client(node));
             }
-        }
+        });
         return servers;
     }
 
-    private boolean anyBrokerRuns() {
-        return cluster.spec().nodes().stream()
-                .map(NodeSpec::id)
-                .anyMatch(id -> id.kind() == NodeId.Kind.KAFKA && runs(cluster.condition(id)));
+    private static boolean anyBrokerRuns(Map<NodeId, Condition> conditions) {
+        return conditions.entrySet().stream()
+                .anyMatch(node -> node.getKey().kind() == NodeId.Kind.KAFKA && runs(node.getValue()));
     }
 
     private Observation observation(Instant asked, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
+        // Anew: a server may have ended while it was asked.
+        Map<NodeId, Condition> conditions = cluster.conditions();
         return new Observation(
                 servers.values().stream().map(Heard::asked).reduce(asked, ClusterWatch::earlier),
                 cluster.spec().nodes().stream()
-                        .map(node -> sight(node, servers, brokers))
+                        .map(node -> sight(node, Objects.requireNonNull(conditions.get(node.id())), servers, brokers))
                         .toList());
     }
 
@@ -179,8 +182,8 @@ public final class ClusterWatch implements AutoCloseable {
         return one.isBefore(other) ? one : other;
     }
 
-    private ServerSight sight(NodeSpec node, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
-        Condition condition = cluster.condition(node.id());
+    private static ServerSight sight(
+            NodeSpec node, Condition condition, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
         Optional<Srvr> srvr = Optional.ofNullable(servers.get(node.id())).map(Heard::answer);
         Role role =
                 node.id().kind() == NodeId.Kind.ZK ? srvr.map(Srvr::role).orElse(Role.SILENT) : brokers.roleOf(node);

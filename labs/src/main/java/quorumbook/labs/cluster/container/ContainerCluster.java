@@ -1,15 +1,14 @@
 package quorumbook.labs.cluster.container;
 
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.DockerException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,29 +26,28 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.cluster.VerbRules;
 import quorumbook.labs.cluster.ready.Readiness;
 
-/** A cluster whose nodes are containers. What a node is, the engine says; what was asked of it, we remember. */
+/** A cluster whose nodes are containers. */
 final class ContainerCluster implements Cluster {
     private final ContainerGround ground;
     private final Set<Capability> capabilities;
+    private final Conditions conditions;
     private final Witness witness;
     private final VerbRules rules = new VerbRules(this);
     private final ReentrantLock verbs = new ReentrantLock();
-    /** Nodes that are down because a verb, or the shape, wants them down. */
-    private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
 
     /** Of created nodes, none of them started. */
-    ContainerCluster(ContainerGround ground, Set<Capability> capabilities) {
+    ContainerCluster(Engine engine, ContainerGround ground, Set<Capability> capabilities) {
         this.ground = ground;
         this.capabilities = capabilities;
         this.witness = new Witness(ground.networks(), Clock.systemUTC());
-        ground.nodes().forEach(node -> down.add(node.id()));
+        this.conditions = new Conditions(engine, ground);
     }
 
     /** Starts every node at once; for a launch. */
     void startAll() {
         Together.map(List.copyOf(ground.nodes()), node -> {
             node.start();
-            down.remove(node.id());
+            conditions.wantUp(node);
             return node;
         });
     }
@@ -71,14 +69,12 @@ final class ContainerCluster implements Cluster {
 
     @Override
     public Condition condition(NodeId id) {
-        ContainerState state = node(id).state();
-        if (Boolean.TRUE.equals(state.getPaused())) {
-            return Condition.PAUSED;
-        }
-        if (Boolean.TRUE.equals(state.getRunning())) {
-            return ground.isolations().isIsolated(id) ? Condition.ISOLATED : Condition.RUNNING;
-        }
-        return down.contains(id) ? Condition.STOPPED : Condition.DIED;
+        return conditions.of(node(id));
+    }
+
+    @Override
+    public Map<NodeId, Condition> conditions() {
+        return conditions.ofAll();
     }
 
     @Override
@@ -93,7 +89,7 @@ final class ContainerCluster implements Cluster {
 
     private List<String> start(ContainerNode node) {
         node.start();
-        down.remove(node.id());
+        conditions.wantUp(node);
         // A new start is a new network namespace, perhaps a new address: what was cut must be cut again.
         ground.restore(node.id());
         return witness.running(node, "started");
@@ -124,7 +120,7 @@ final class ContainerCluster implements Cluster {
 
     private void end(ContainerNode node, Consumer<ContainerNode> how) {
         // Before, so that nobody who looks meanwhile sees a death that nobody asked for.
-        down.add(node.id());
+        conditions.wantDown(node);
         how.accept(node);
     }
 
@@ -257,6 +253,7 @@ final class ContainerCluster implements Cluster {
             ids.forEach(condition);
             return Together.map(ids, id -> proof(past, id, effect));
         } finally {
+            conditions.mayHaveChanged();
             verbs.unlock();
         }
     }

@@ -112,7 +112,7 @@ final class Launch {
             Links links = new Links(engine, networks, labels, toolbox);
             Copies copies = new Copies(folder.resolve(name));
             ContainerGround ground = new ContainerGround(spec, networks, ports, nodes, links, copies).guarded();
-            return new ContainerCluster(ground, capabilities);
+            return new ContainerCluster(engine, ground, capabilities);
         } catch (RuntimeException e) {
             removeAll(name, networks);
             ports.close();

@@ -19,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Availability.Unavailable;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
@@ -99,6 +101,49 @@ class ContainerBackendIT {
                     .extracting(ContainerPort::getPublicPort)
                     .contains(cluster.client(NodeId.zk(2)).port());
         }
+    }
+
+    @Test
+    void tellsOfAllServersAtOnceWhatItTellsOfEach() throws InterruptedException {
+        try (Run run = Run.begin(state);
+                Cluster cluster = backend.launch(Ensemble.of(5), run, Progress.silent())) {
+            cluster.kill(NodeId.zk(2));
+            cluster.pause(NodeId.zk(3));
+            cluster.isolate(NodeId.zk(4));
+            Engine engine = Engine.connect(EngineAddress.find(System.getenv()));
+            String fifth = container(engine, run, NodeId.zk(5));
+            engine.ask(
+                    "killing zk5 unasked",
+                    docker -> docker.killContainerCmd(fifth).exec() == null);
+            assertThat(Eventually.holds(
+                            ofSeconds(10), () -> cluster.conditions().containsValue(Condition.DIED)))
+                    .isTrue();
+
+            assertThat(cluster.conditions())
+                    .isEqualTo(Map.of(
+                            NodeId.zk(1), Condition.RUNNING,
+                            NodeId.zk(2), Condition.STOPPED,
+                            NodeId.zk(3), Condition.PAUSED,
+                            NodeId.zk(4), Condition.ISOLATED,
+                            NodeId.zk(5), Condition.DIED));
+
+            ContainerNode.remove(engine, fifth);
+
+            assertThatThrownBy(cluster::conditions)
+                    .isInstanceOf(ClusterException.class)
+                    .hasMessageContaining("was removed by somebody else");
+        }
+    }
+
+    private static String container(Engine engine, Run run, NodeId node) {
+        List<String> labels = List.of(Labels.RUN + "=" + run.id(), Labels.NODE + "=" + node);
+        return engine.ask(
+                        "looking for " + node,
+                        docker -> docker.listContainersCmd()
+                                .withFilter("label", labels)
+                                .exec())
+                .get(0)
+                .getId();
     }
 
     /** It takes an older engine, and a network in which a proxy answers for every address, to fail: our CI has both. */
