@@ -3,8 +3,9 @@ package quorumbook.labs.cluster.ready;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.await.Eventually.Sight;
 import quorumbook.labs.cluster.Cluster;
@@ -51,7 +52,8 @@ public final class Readiness {
     }
 
     private void await(boolean writing) {
-        until(Ready::new); // nobody has died yet
+        // Of each by itself: one whose death is not listed yet would be left out of those who are awaited.
+        until(() -> died(node -> cluster.condition(node) == Condition.DIED));
         List<NodeSpec> zooKeepers = running(Kind.ZK);
         List<NodeSpec> kafkas = running(Kind.KAFKA, Kind.CONTROLLER);
         if (!zooKeepers.isEmpty()) {
@@ -83,7 +85,8 @@ public final class Readiness {
     }
 
     private Awaited once(Callable<Awaited> look) throws Exception {
-        Awaited seen = died().orElse(new Ready());
+        Map<NodeId, Condition> conditions = cluster.conditions();
+        Awaited seen = died(node -> conditions.get(node) == Condition.DIED);
         if (seen instanceof Ready) {
             seen = look.call();
         }
@@ -94,12 +97,13 @@ public final class Readiness {
         return seen;
     }
 
-    private Optional<Awaited> died() {
+    private Awaited died(Predicate<NodeId> isDead) {
         return cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
-                .filter(id -> cluster.condition(id) == Condition.DIED)
+                .filter(isDead)
                 .findFirst()
-                .map(id -> new Hopeless(id, "has died"));
+                .<Awaited>map(id -> new Hopeless(id, "has died"))
+                .orElseGet(Ready::new);
     }
 
     private void settle(Sight<Awaited> sight) {
