@@ -169,7 +169,7 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     private Observation observation(Instant asked, Map<NodeId, Heard> servers, KafkaSight.Answer brokers) {
-        // Anew: a server may have ended while it was asked.
+        // Once more: a server may have ended while it was asked. Containers tell that at once only of a verb of ours.
         Map<NodeId, Condition> conditions = cluster.conditions();
         return new Observation(
                 servers.values().stream().map(Heard::asked).reduce(asked, ClusterWatch::earlier),

@@ -1,7 +1,5 @@
 package quorumbook.labs.zookeeper;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
@@ -18,8 +15,8 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
-import quorumbook.labs.cluster.Together;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.CurrentEpochs;
 import quorumbook.labs.observe.ElectionLog;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
@@ -111,7 +108,7 @@ final class EnsembleLook {
 
     /** The latest epoch that any server has been in, as their disks say; 0 if none has been in one. */
     static long latestEpoch(Cluster cluster) {
-        return epochs(cluster).values().stream()
+        return CurrentEpochs.on(cluster).values().stream()
                 .mapToLong(Long::parseLong)
                 .max()
                 .orElse(0);
@@ -134,7 +131,7 @@ final class EnsembleLook {
             logs.put(server, log);
             seen.addAll(elections(server, log));
         }
-        epochs(bench.cluster())
+        CurrentEpochs.on(bench.cluster())
                 .forEach((server, epoch) ->
                         seen.add(new Event.Noted(bench.clock().instant(), epochOf(server), epoch)));
         logs.entrySet().stream()
@@ -187,19 +184,5 @@ final class EnsembleLook {
     private static ElectionLog log(Bench bench, NodeSpec server) {
         List<String> lines = bench.cluster().serverLog(server.id());
         return ElectionLog.of(server.serverId(), lines, bench.clock().instant());
-    }
-
-    /** Of those that have been in one. */
-    private static Map<NodeId, String> epochs(Cluster cluster) {
-        Map<NodeId, String> epochs = new LinkedHashMap<>();
-        Together.map(cluster.spec().nodes(), server -> Map.entry(server.id(), epoch(cluster, server.id())))
-                .forEach(read -> read.getValue().ifPresent(epoch -> epochs.put(read.getKey(), epoch)));
-        return epochs;
-    }
-
-    private static Optional<String> epoch(Cluster cluster, NodeId server) {
-        return cluster.dataFile(server, "version-2/currentEpoch")
-                .map(content -> new String(content, US_ASCII).strip())
-                .filter(text -> !text.isEmpty());
     }
 }

@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.CurrentEpochs;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.PartitionLook;
@@ -55,13 +56,11 @@ record ClusterSight(
     static ClusterSight of(Attempt attempt, Observation observation) throws InterruptedException {
         Cluster cluster = attempt.cluster();
         Map<NodeId, Endpoint> addresses = new TreeMap<>();
-        Map<NodeId, String> epochs = new HashMap<>();
+        Map<NodeId, String> epochs = CurrentEpochs.on(cluster);
         Map<Integer, NodeId> nodes = new HashMap<>();
         for (NodeSpec node : cluster.spec().nodes()) {
             addresses.put(node.id(), cluster.client(node.id()));
-            if (node.id().kind() == NodeId.Kind.ZK) {
-                epoch(cluster, node.id()).ifPresent(epoch -> epochs.put(node.id(), epoch));
-            } else {
+            if (node.id().kind() != NodeId.Kind.ZK) {
                 nodes.put(node.serverId(), node.id());
             }
         }
@@ -117,11 +116,5 @@ record ClusterSight(
                 .filter(sight -> sight.role() != Role.DOWN && sight.role() != Role.SILENT)
                 .map(ServerSight::node)
                 .collect(Collectors.toSet());
-    }
-
-    private static Optional<String> epoch(Cluster cluster, NodeId server) {
-        return cluster.dataFile(server, "version-2/currentEpoch")
-                .map(content -> new String(content, java.nio.charset.StandardCharsets.US_ASCII).strip())
-                .filter(text -> !text.isEmpty());
     }
 }
