@@ -19,6 +19,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
+import quorumbook.repl.grade.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -58,7 +59,7 @@ public final class Comparison {
         for (Lab lab : Catalogue.labs()) {
             if (Grades.keepsServers(lab)) {
                 contests.add(new Grades(program, book, lab));
-            } else if (GradersWait.spoilsServers(lab)) {
+            } else if (Jobs.spoilsServers(lab.cluster())) {
                 contests.add(new GradersWait(program, book, lab));
             }
         }
@@ -100,7 +101,9 @@ public final class Comparison {
         }
         page.gap().table(HEADER, rows).gap();
         troubles.forEach(trouble -> page.indented(2, Span.bad(trouble)));
-        page.line(Span.plain("The other:"));
+        if (!legends.isEmpty()) {
+            page.line(Span.plain("The other:"));
+        }
         legends.forEach(legend -> page.indented(4, Span.plain("  " + legend)));
         return page.line(Span.faint(load())).done();
     }

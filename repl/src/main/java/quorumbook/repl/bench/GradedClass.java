@@ -51,7 +51,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
      * @param own what is made of each examiner
      * @throws ClusterException if one of them did not pass
      */
-    static GradedClass of(List<Paper> papers, int jobs, Program program, Book book, UnaryOperator<Examining> own)
+    static GradedClass of(List<Paper> papers, Jobs jobs, Program program, Book book, UnaryOperator<Examining> own)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
@@ -68,11 +68,11 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                                     Limits.usual().whole()),
                             tries),
                     new Results(book, engine, Clock.systemUTC()),
-                    () -> own.apply(examiner(program, book, Jobs.haveSpares(jobs, papers.size()))),
+                    () -> own.apply(examiner(program, book, jobs.haveSpares())),
                     PATIENCE,
                     new Unwatched());
             long begun = System.nanoTime();
-            List<AttemptResult> results = grading.grade(papers, jobs, WorkList.Shapes.of(book));
+            List<AttemptResult> results = grading.grade(papers, jobs.all(), WorkList.Shapes.of(book, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             mustHavePassed(tries, papers.size());
             return new GradedClass(took, results, grading.spent());

@@ -8,9 +8,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import quorumbook.labs.Lab;
-import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Progress;
-import quorumbook.labs.reset.Reset;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
@@ -31,34 +29,34 @@ final class GradersWait implements Contest {
 
     private static final int UNCOUNTED = 2;
     private static final int OF_A_JOB = 8;
+    /** The jobs are those of such a class, of which only the beginning is graded. */
+    private static final int A_CLASS = 300;
 
     private final Program program;
     private final Book book;
     private final LessonId lesson;
-    private final Figure roomy;
+    private final Figure usual;
+    /** Has no goal: who asks for a job on each processor leaves none to the spares. It tells what that costs. */
     private final Figure busy;
+
     private long seed;
 
     GradersWait(Program program, Book book, Lab lab) {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
-        this.roomy = figure("wait-" + lesson.name(), "a job for two processors");
-        this.busy = figure("wait-busy-" + lesson.name(), "a job for each processor");
-    }
-
-    private static Figure figure(String name, String jobs) {
-        return new Figure(name, "a grader's wait for servers, " + jobs, Unit.SECONDS, new Goal.Below(NONE));
-    }
-
-    /** Whether every answer does, and the next one needs servers that run. */
-    static boolean spoilsServers(Lab lab) {
-        return Reset.scar(lab.cluster()).isPresent() && lab.cluster().initially() == Initially.RUNNING;
+        this.usual =
+                new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, new Goal.Below(NONE));
+        this.busy = new Figure(
+                "wait-busy-" + lesson.name(),
+                "a grader's wait with --jobs " + Jobs.here(),
+                Unit.SECONDS,
+                Optional.empty());
     }
 
     @Override
     public List<Figure> figures() {
-        return List.of(roomy, busy);
+        return List.of(usual, busy);
     }
 
     @Override
@@ -75,19 +73,19 @@ final class GradersWait implements Contest {
     @Override
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
         Map<String, Double> waits = new HashMap<>();
-        if (wanted.contains(roomy.name())) {
-            waits.put(roomy.name(), meanWait(Math.max(1, Jobs.here() / 2)));
+        if (wanted.contains(usual.name())) {
+            waits.put(usual.name(), meanWait(Jobs.usual(A_CLASS)));
         }
         if (wanted.contains(busy.name())) {
-            waits.put(busy.name(), meanWait(Jobs.here()));
+            waits.put(busy.name(), meanWait(Jobs.asked(Jobs.here(), A_CLASS)));
         }
         return waits;
     }
 
     /** In seconds, without the lab's own work. */
-    private double meanWait(int jobs) throws Exception {
+    private double meanWait(Jobs jobs) throws Exception {
         Queue<Spent> counted = new ConcurrentLinkedQueue<>();
-        List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs, () -> ++seed);
+        List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs.spoiling(), () -> ++seed);
         GradedClass.of(papers, jobs, program, book, own -> new Counting(own, counted));
         Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();

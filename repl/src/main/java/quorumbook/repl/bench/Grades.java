@@ -89,8 +89,8 @@ final class Grades implements Contest {
     }
 
     private Map<String, Double> graded(int papers, UnaryOperator<Examining> own) throws Exception {
-        GradedClass graded =
-                GradedClass.of(GradedClass.papers(book, lesson, papers, () -> ++seed), Jobs.here(), program, book, own);
+        GradedClass graded = GradedClass.of(
+                GradedClass.papers(book, lesson, papers, () -> ++seed), Jobs.usual(papers), program, book, own);
         return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / papers);
     }
 

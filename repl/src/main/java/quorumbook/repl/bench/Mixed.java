@@ -128,7 +128,7 @@ final class Mixed implements Contest {
                 .map(lab -> Paper.of(
                         "learner", lesson(lab), book.answer(lesson(lab)).orElseThrow(), seed))
                 .toList();
-        GradedClass graded = GradedClass.of(papers, Jobs.here(), program, book, UnaryOperator.identity());
+        GradedClass graded = GradedClass.of(papers, Jobs.usual(papers.size()), program, book, UnaryOperator.identity());
         latest = Optional.of(graded);
         return Map.of(
                 ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),

@@ -92,8 +92,9 @@ final class GradeCli implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Judge so many side by side. Default: what processors and memory allow."
-                    + " Each has spare servers if there is memory for twice as many.")
+            description = "Judge so many side by side. Each has spare servers if there is memory for twice as many."
+                    + " Default: what processors and memory allow, with a processor for each spare where every"
+                    + " submission spoils its servers.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
@@ -191,16 +192,16 @@ final class GradeCli implements Callable<Integer> {
         if (roll.papers().size() >= MANY) {
             program.chosen().backend().warmUp(program.run());
         }
-        int sideBySide = jobs.orElseGet(Jobs::here);
-        boolean withSpares = Jobs.haveSpares(sideBySide, roll.papers().size());
+        int papers = roll.papers().size();
+        Jobs sideBySide = jobs.map(asked -> Jobs.asked(asked, papers)).orElseGet(() -> Jobs.usual(papers));
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> examiner(program, book, limits, withSpares),
+                () -> examiner(program, book, limits, sideBySide.haveSpares()),
                 limits.whole().plus(OURS),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading, screen), "quorumbook-stopping"));
-        all.addAll(grading.grade(roll.papers(), sideBySide, WorkList.Shapes.of(book)));
+        all.addAll(grading.grade(roll.papers(), sideBySide.all(), WorkList.Shapes.of(book, sideBySide)));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.spent(), grading.standstill()));

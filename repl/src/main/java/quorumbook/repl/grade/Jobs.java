@@ -1,30 +1,70 @@
 package quorumbook.repl.grade;
 
 import java.lang.management.ManagementFactory;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.ClusterSpec.Initially;
+import quorumbook.labs.reset.Reset;
 
-/** How many submissions this machine can judge side by side. */
-public final class Jobs {
+/**
+ * How many submissions of a class are judged side by side.
+ *
+ * @param all at most, whatever their exercises
+ * @param haveSpares whether each job has a spare cluster
+ * @param spoiling how many of them at most judge an exercise that {@linkplain #spoilsServers spoils its servers}
+ */
+public record Jobs(int all, boolean haveSpares, int spoiling) {
     /** A cluster of the largest shape, the learner's programs, and our share of them. */
     private static final long MEMORY_OF_ONE = 1200L << 20;
 
     private static final long MEMORY_OF_THE_REST = 800L << 20;
 
-    private Jobs() {}
+    /** For so many papers on this machine, where nobody has named a number. */
+    public static Jobs usual(int papers) {
+        return usual(papers, processors(), fitting());
+    }
 
-    /** Whether each of so many jobs has a spare cluster: if it may have another paper to judge, and the memory holds both. */
-    public static boolean haveSpares(int jobs, int papers) {
-        return papers > jobs && 2L * jobs <= fitting();
+    /**
+     * Where servers are started anew for each submission, the spare keeps a processor as busy as the job does. Without one of its
+     * own it is late: by up to 3 s in kafka/controller-election, with two jobs on two processors. The price is processors that
+     * idle where nothing else is to be judged.
+     */
+    static Jobs usual(int papers, int processors, long fitting) {
+        Jobs jobs = asked(oneForEach(processors, fitting), papers, fitting);
+        return jobs.haveSpares ? new Jobs(jobs.all, true, Math.max(1, processors / 2)) : jobs;
+    }
+
+    /** So many for so many papers, whatever the exercise. */
+    public static Jobs asked(int jobs, int papers) {
+        return asked(jobs, papers, fitting());
+    }
+
+    /** They have spares if they may have another paper to judge, and the memory holds both clusters. */
+    static Jobs asked(int jobs, int papers, long fitting) {
+        return new Jobs(jobs, papers > jobs && 2L * jobs <= fitting, jobs);
+    }
+
+    /** Whether every submission on that shape does, and the next one needs servers that run. */
+    public static boolean spoilsServers(ClusterSpec shape) {
+        return Reset.scar(shape).isPresent() && shape.initially() == Initially.RUNNING;
     }
 
     /** One for each processor, as far as the memory goes. */
     public static int here() {
-        return (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), fitting()));
+        return oneForEach(processors(), fitting());
+    }
+
+    private static int oneForEach(int processors, long fitting) {
+        return (int) Math.max(1, Math.min(processors, fitting));
+    }
+
+    private static int processors() {
+        return Runtime.getRuntime().availableProcessors();
     }
 
     /** How many the memory holds; one for each processor if it is not known. */
     private static long fitting() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
                 ? (system.getTotalMemorySize() - MEMORY_OF_THE_REST) / MEMORY_OF_ONE
-                : Runtime.getRuntime().availableProcessors();
+                : processors();
     }
 }

@@ -28,12 +28,15 @@ public final class WorkList {
     /**
      * What a paper's cluster looks like.
      *
-     * @param alone whether two such clusters cannot be side by side
+     * @param atOnce how many workers at most have such a cluster; 1 or more
      */
-    public record Shape(String words, boolean alone) {
-        /** Two ensembles installed by hand may want the same ports. */
-        static Shape of(ClusterSpec cluster) {
-            return new Shape(cluster.toString(), cluster instanceof HandInstalled);
+    public record Shape(String words, int atOnce) {
+        static Shape of(ClusterSpec cluster, Jobs jobs) {
+            if (cluster instanceof HandInstalled) {
+                // Two ensembles installed by hand may want the same ports.
+                return new Shape(cluster.toString(), 1);
+            }
+            return new Shape(cluster.toString(), Jobs.spoilsServers(cluster) ? jobs.spoiling() : jobs.all());
         }
     }
 
@@ -43,8 +46,8 @@ public final class WorkList {
         Shape of(Paper paper);
 
         /** Those of the book's exercises. */
-        static Shapes of(Book book) {
-            return paper -> Shape.of(book.lab(paper.exercise()).orElseThrow().cluster());
+        static Shapes of(Book book, Jobs jobs) {
+            return paper -> Shape.of(book.lab(paper.exercise()).orElseThrow().cluster(), jobs);
         }
     }
 
@@ -80,7 +83,7 @@ public final class WorkList {
     /** The one with the most work for each who is at it. */
     private Optional<Shape> another() {
         return waiting.keySet().stream()
-                .filter(shape -> !shape.alone() || !held.containsValue(shape))
+                .filter(shape -> holders(shape) < shape.atOnce())
                 .max(Comparator.comparing((Shape shape) -> !last.contains(shape))
                         .thenComparingDouble(shape -> papers(shape).size() / (1.0 + holders(shape))));
     }

@@ -264,7 +264,7 @@ class GradingTest {
     @Test
     void goesOnWhileOthersAreServed() throws Exception {
         Grading grading = grading(Duration.ofMinutes(1));
-        WorkList.Shapes shapes = paper -> new WorkList.Shape(paper.text(), false);
+        WorkList.Shapes shapes = paper -> new WorkList.Shape(paper.text(), Integer.MAX_VALUE);
 
         List<AttemptResult> results = grading.grade(
                 List.of(
@@ -291,7 +291,7 @@ class GradingTest {
     }
 
     private WorkList.Shape shape(Paper paper) {
-        return new WorkList.Shape(paper.exercise().track(), false);
+        return new WorkList.Shape(paper.exercise().track(), Integer.MAX_VALUE);
     }
 
     private static List<Outcome> outcomes(List<AttemptResult> results) {

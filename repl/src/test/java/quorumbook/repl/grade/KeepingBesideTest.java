@@ -80,7 +80,7 @@ class KeepingBesideTest {
     }
 
     private WorkList.Shape shape(Paper paper) {
-        return new WorkList.Shape(paper.exercise().track(), false);
+        return new WorkList.Shape(paper.exercise().track(), Integer.MAX_VALUE);
     }
 
     private static Paper paper(String learner) {

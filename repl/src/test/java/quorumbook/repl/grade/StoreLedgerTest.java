@@ -166,7 +166,7 @@ class StoreLedgerTest {
                             pretended::hire,
                             Duration.ofMinutes(1),
                             pretended)
-                    .grade(List.of(paper), 1, each -> new WorkList.Shape("one", false))
+                    .grade(List.of(paper), 1, each -> new WorkList.Shape("one", Integer.MAX_VALUE))
                     .get(0);
         }
     }

@@ -2,14 +2,20 @@ package quorumbook.repl.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.desk.Book;
 import quorumbook.repl.grade.WorkList.Shape;
 
 class WorkListTest {
+    private static final Book BOOK = Book.in(Path.of(".."));
     private static final List<Paper> CLASS = Stream.of("ana", "ben")
             .flatMap(learner -> Stream.of("zookeeper/tree", "kafka/acks", "zookeeper/install")
                     .map(exercise -> paper(learner, exercise)))
@@ -56,6 +62,36 @@ class WorkListTest {
     }
 
     @Test
+    void letsNoMoreSpoilServersAtOnceThanTheJobsAllowAndGivesTheOthersWhatElseWaits() {
+        List<Paper> papers = Stream.concat(
+                        IntStream.range(0, 9).mapToObj(each -> paper("learner-" + each, "kafka/controller-election")),
+                        Stream.of(paper("ana", "zookeeper/tree")))
+                .toList();
+        WorkList list = new WorkList(papers, WorkList.Shapes.of(BOOK, new Jobs(4, true, 2)));
+
+        assertThat(IntStream.range(0, 4).mapToObj(list::next).flatMap(Optional::stream))
+                .extracting(paper -> paper.exercise().name())
+                .containsExactly("controller-election", "controller-election", "tree");
+        assertThat(list.next(2)).isEmpty();
+        assertThat(Stream.generate(() -> list.next(0)).takeWhile(Optional::isPresent))
+                .hasSize(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zookeeper/install, 1",
+        "kafka/controller-election, 2",
+        "zookeeper/first-start, 4",
+        "zookeeper/tree, 4",
+        "kafka/acks, 4"
+    })
+    void holdsJobsBackOnlyFromServersThatAreInstalledByHandOrStartedForEachSubmission(String exercise, int atOnce) {
+        WorkList.Shapes shapes = WorkList.Shapes.of(BOOK, new Jobs(4, true, 2));
+
+        assertThat(shapes.of(paper("ana", exercise)).atOnce()).isEqualTo(atOnce);
+    }
+
+    @Test
     void whatIsPutLastIsDoneWhenNothingElseWaits() {
         WorkList list = new WorkList(
                 Stream.of("ana kafka/acks", "ben kafka/acks", "cleo kafka/acks", "dora zookeeper/tree")
@@ -86,7 +122,7 @@ class WorkListTest {
 
     private static Shape shape(Paper paper) {
         String name = paper.exercise().name();
-        return new Shape(name, name.equals("install"));
+        return new Shape(name, name.equals("install") ? 1 : Integer.MAX_VALUE);
     }
 
     private static Paper paper(String learner, String exercise) {
