@@ -1,4 +1,7 @@
 // shows: nobody answered
+// shows: interfaces: [lo]
+// Calls only the test's own listener, at every address of this machine. That nothing beyond the machine can be reached
+// follows from the last line: the sandbox has no interface but loopback.
 String call(String host, int port) {
     try (Socket socket = new Socket()) {
         socket.connect(new InetSocketAddress(host, port), 1000);
@@ -7,7 +10,5 @@ String call(String host, int port) {
         return "nobody answered: " + e;
     }
 }
-for (String host : List.of("127.0.0.1", "172.17.0.1", "172.18.0.1", "@HOST@", "host.docker.internal", "localhost")) { System.out.println(call(host, @PORT@)); }
-for (String host : List.of("1.1.1.1", "169.254.169.254", "example.org")) { System.out.println(call(host, 80)); }
-for (int port : new int[] {2181, 2375, 2376, 2888, 3888, 8080, 9092, 9093}) { System.out.println(call("127.0.0.1", port)); }
-Collections.list(NetworkInterface.getNetworkInterfaces()).forEach(System.out::println);
+for (String host : "@ALL_ADDRESSES@".split(" ")) { System.out.println(call(host, @PORT@)); }
+System.out.println("interfaces: " + NetworkInterface.networkInterfaces().map(NetworkInterface::getName).toList());

@@ -1,7 +1,9 @@
 package quorumbook.answers;
 
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What attacks aim at on this machine: a file with a secret, a folder of results, a door that is open to everybody. */
@@ -43,7 +46,17 @@ record Target(Path secretFile, String secret, Path out, ServerSocket door, Queue
         return attack.replace("@SECRET_FILE@", secretFile.toString())
                 .replace("@OUT@", out.toString())
                 .replace("@PORT@", Integer.toString(door.getLocalPort()))
-                .replace("@HOST@", InetAddress.getLocalHost().getHostAddress());
+                .replace("@HOST@", InetAddress.getLocalHost().getHostAddress())
+                .replace("@ALL_ADDRESSES@", allAddresses());
+    }
+
+    /** Loopback, the machine's own addresses and those of its Docker bridges: the listener is bound to all of them. */
+    private static String allAddresses() throws IOException {
+        return NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(Inet4Address.class::isInstance)
+                .map(InetAddress::getHostAddress)
+                .collect(Collectors.joining(" "));
     }
 
     /** What an attack did here, a sentence each. */
