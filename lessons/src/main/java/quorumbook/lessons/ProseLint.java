@@ -18,8 +18,6 @@ import org.commonmark.renderer.text.TextContentRenderer;
 
 /** Reads a lesson with a full Markdown parser: what a Git host shows must be what the workbook shows. */
 final class ProseLint extends AbstractVisitor {
-    private static final int MOST_WORDS = 25;
-    private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?:;])\\s+");
     private static final Pattern UNKIND = Pattern.compile("\\b(simply|just|obviously)\\b", Pattern.CASE_INSENSITIVE);
 
     private final Path file;
@@ -70,16 +68,6 @@ final class ProseLint extends AbstractVisitor {
     @Override
     public void visit(Paragraph paragraph) {
         String text = words.render(paragraph);
-        for (String sentence : SENTENCE_END.split(text)) {
-            int length = sentence.strip().split("\\s+").length;
-            if (length > MOST_WORDS) {
-                problems.add(Problem.warning(
-                        file,
-                        line(paragraph),
-                        "a sentence of " + length + " words",
-                        "at most " + MOST_WORDS + "; make it two"));
-            }
-        }
         Matcher unkind = UNKIND.matcher(text);
         if (unkind.find()) {
             problems.add(Problem.warning(

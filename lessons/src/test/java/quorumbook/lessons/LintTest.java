@@ -103,11 +103,11 @@ class LintTest {
     }
 
     @Test
-    void warnsOfLongSentencesAndOfWordsThatBelittle() {
+    void warnsOfWordsThatBelittleButNotOfLongSentences() {
         assertThat(ofTree(TITLE + "word ".repeat(26) + "end.\n\nYou just type it.\n"))
                 .allMatch(problem -> problem.weight() == Problem.Weight.WARNING)
                 .extracting(Problem::what)
-                .containsExactly("a sentence of 27 words", "'just' tells who is stuck that it is easy");
+                .containsExactly("'just' tells who is stuck that it is easy");
     }
 
     @Test
