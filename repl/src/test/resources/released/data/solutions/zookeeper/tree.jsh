@@ -1,0 +1,6 @@
+// zookeeper/tree, answered for draw 1958849560
+zk create $root/$stock
+zk create $root/$stock/$apples $applecount
+zk create $root/$stock/$pears $pearcount
+zk set $root/$stock "$crates"
+zk deleteall $root/$old
