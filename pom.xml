@@ -74,8 +74,8 @@
 
         <!-- mvn verify -Dlab=zookeeper/tree proves one exercise; empty: all. -->
         <lab></lab>
-        <!-- One exercise is proved by its answers alone. -->
-        <skip.its.beside.the.proof>false</skip.its.beside.the.proof>
+        <!-- The JUnit tag of the integration tests that run; empty: all. See docs/testing.md. -->
+        <it.tag>smoke</it.tag>
     </properties>
 
     <dependencyManagement>
@@ -430,6 +430,7 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
+                        <groups>${it.tag}</groups>
                         <trimStackTrace>false</trimStackTrace>
                         <argLine>${tests.jvm}</argLine>
                         <systemPropertyVariables>
@@ -502,6 +503,13 @@
             </build>
         </profile>
         <profile>
+            <!-- mvn -Pfull verify: every integration test, and every answer live in both runtimes. -->
+            <id>full</id>
+            <properties>
+                <it.tag></it.tag>
+            </properties>
+        </profile>
+        <profile>
             <id>one-exercise</id>
             <activation>
                 <property>
@@ -509,15 +517,29 @@
                 </property>
             </activation>
             <properties>
-                <skip.its.beside.the.proof>true</skip.its.beside.the.proof>
+                <it.tag>proof</it.tag>
+            </properties>
+        </profile>
+        <profile>
+            <!-- A test that -Dit.test names runs whatever its tag. -->
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <it.tag></it.tag>
+                <!-- It is in one module only. -->
+                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>
         <profile>
             <!-- See the profile of this name in answers. -->
             <id>mutate-checks</id>
             <properties>
-                <skip.its.beside.the.proof>true</skip.its.beside.the.proof>
-                <!-- Computes for minutes, and no server runs beside it. -->
+                <it.tag>mutation</it.tag>
+                <!-- It only computes, and no server runs beside it, so the full JIT pays. -->
                 <tests.jvm></tests.jvm>
             </properties>
         </profile>
@@ -525,14 +547,16 @@
             <!-- See the profile of this name in answers. -->
             <id>flake-hunt</id>
             <properties>
-                <skip.its.beside.the.proof>true</skip.its.beside.the.proof>
+                <it.tag>flake-hunt</it.tag>
             </properties>
         </profile>
         <profile>
-            <!-- mvn -Pstrict clean test-compile: Error Prone and NullAway. What Error Prone calls an error fails, and so does a null
-                 where none is meant; the rest is a list to read, and is empty. A JVM of its own, so that no other build needs its
-                 exports. -->
+            <!-- mvn -Pstrict clean test-compile: Error Prone on source and tests, NullAway on the source. Every warning fails.
+                 The compiler is forked, so that no other build needs its exports. -->
             <id>strict</id>
+            <properties>
+                <errorprone>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:SystemConsoleNull:OFF -XepOpt:NullAway:OnlyNullMarked=true</errorprone>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -546,7 +570,7 @@
                                 <arg>-XDstringConcat=inline</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:SystemConsoleNull:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                                <arg>-Werror</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -571,6 +595,24 @@
                                 </path>
                             </annotationProcessorPaths>
                         </configuration>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>${errorprone} -Xep:NullAway:ERROR</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>

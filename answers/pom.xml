@@ -11,10 +11,8 @@
     <name>Quorumbook: answers</name>
 
     <properties>
-        <!-- mvn -Pmutate-checks verify -Dproof.is.kept=true attacks the checks on the histories of the last proof. -->
-        <proof.is.kept>false</proof.is.kept>
         <!-- How often mvn -Pflake-hunt verify runs the proof. -->
-        <times>20</times>
+        <times>3</times>
     </properties>
 
     <dependencies>
@@ -53,7 +51,6 @@
                         <!-- Beside it lie the class-data archives of the learner's JVM and of Kafka's tools. -->
                         <quorumbook.archive>${project.build.directory}/class-data/proof.jsa</quorumbook.archive>
                     </systemPropertyVariables>
-                    <skipITs>${proof.is.kept}</skipITs>
                 </configuration>
             </plugin>
         </plugins>
@@ -61,36 +58,24 @@
 
     <profiles>
         <profile>
-            <!-- mvn -Pmutate-checks verify -Dlab=zookeeper/tree: after the proof, takes each clause out of each check. -->
+            <!-- mvn -Pmutate-checks verify -Dlab=zookeeper/tree: takes each clause out of each check, on the recordings. -->
             <id>mutate-checks</id>
             <build>
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-failsafe-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>attack</id>
-                                <phase>post-integration-test</phase>
-                                <goals>
-                                    <goal>integration-test</goal>
-                                    <!-- Where the proof is kept, nobody else looks at what came of it. -->
-                                    <goal>verify</goal>
-                                </goals>
-                                <configuration>
-                                    <skipITs>false</skipITs>
-                                    <includes>
-                                        <include>**/ChecksUnderAttack.java</include>
-                                    </includes>
-                                </configuration>
-                            </execution>
-                        </executions>
+                        <configuration>
+                            <includes>
+                                <include>**/ChecksUnderAttack.java</include>
+                            </includes>
+                        </configuration>
                     </plugin>
                 </plugins>
             </build>
         </profile>
         <profile>
-            <!-- mvn -Pflake-hunt verify -Dlab=zookeeper/tree -Dtimes=20: the proof again and again, with a table. -->
+            <!-- mvn -Pflake-hunt verify -Dlab=zookeeper/tree -Dtimes=3: the proof again and again, with a table. -->
             <id>flake-hunt</id>
             <build>
                 <plugins>

@@ -99,9 +99,6 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <configuration>
-                    <skipITs>${skip.its.beside.the.proof}</skipITs>
-                </configuration>
             </plugin>
         </plugins>
     </build>

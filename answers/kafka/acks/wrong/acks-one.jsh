@@ -1,4 +1,5 @@
 // caught by: no-acknowledged-record-is-lost
+// needs fault: Crash, Pause
 // The leader alone had them.
 /predict acks-0 yes
 /predict acks-1 yes

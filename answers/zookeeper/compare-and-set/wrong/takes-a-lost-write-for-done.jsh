@@ -1,4 +1,5 @@
 // caught by: no-lost-request-is-taken-for-done
+// needs fault: LostRequest
 // It knows that a read may be tried again, and believes that a write which was sent has arrived.
 void increment(String path) throws Exception {
     while (true) {

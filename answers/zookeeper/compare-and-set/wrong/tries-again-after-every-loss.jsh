@@ -1,4 +1,5 @@
 // caught by: no-lost-reply-is-counted-twice
+// needs fault: LostReply
 // After ConnectionLoss the write may have been made already.
 void increment(String path) throws Exception {
     while (true) {

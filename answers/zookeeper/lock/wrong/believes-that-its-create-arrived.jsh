@@ -1,4 +1,5 @@
 // caught by: one-znode-after-a-lost-reply
+// needs fault: LostRequest
 // Nobody answered its create: it looks for its znode until it finds it.
 // A name of its own, so that its znode is found again when nobody answers.
 // A lost connection comes back, or the session is over: then zk says so.

@@ -1,4 +1,5 @@
 // caught by: stops-when-cut-off
+// needs fault: ClientsCut
 // A client that looks for a server does not know yet that its session is over.
 // A lost connection comes back, or the session is over: then zk says so.
 <T> T again(Callable<T> call) throws Exception {

@@ -1,4 +1,5 @@
 // caught by: one-znode-after-a-lost-reply
+// needs fault: LostReply
 // Nobody looks after the first znode: whoever comes behind it waits for it.
 // A lost connection comes back, or the session is over: then zk says so.
 <T> T again(Callable<T> call) throws Exception {

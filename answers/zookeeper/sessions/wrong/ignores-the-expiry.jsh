@@ -1,4 +1,5 @@
 // caught by: one-registration-after-expiry
+// needs fault: SessionExpired
 // A client comes back by itself after Disconnected. After Expired it does not.
 /predict timeout-granted 1000
 /predict gone-after 1000

@@ -1,4 +1,5 @@
 // caught by: never-two-at-once
+// needs fault: SessionCutOff
 // The old session lives on, and so does its znode when the new one comes.
 /predict timeout-granted 1000
 /predict gone-after 1000

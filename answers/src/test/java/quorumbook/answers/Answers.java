@@ -1,115 +1,75 @@
 package quorumbook.answers;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
-import quorumbook.labs.LabId;
+import quorumbook.labs.Lab;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.AnswerFolder;
+import quorumbook.repl.prove.Recordings;
 
-/** The folder of answers, as it lies in the project. */
+/** The project's answers, and those that {@code -Dlab} and {@code -Danswers} select. */
 final class Answers {
     static final Path HOME =
             Path.of(System.getProperty("quorumbook.home")).toAbsolutePath().normalize();
     static final Path FOLDER = HOME.resolve("answers");
-    private static final String PAGE = ".page.txt";
-    private static final String CAUGHT_BY = "// caught by:";
-    /** A line of an answer in whose place the lesson's {@code run} blocks are submitted. */
-    static final String LESSON = "// the lesson's own lines";
+    static final Book BOOK = Book.in(HOME);
+    static final Recordings RECORDINGS = Recordings.ofProject(HOME);
 
     private Answers() {}
 
-    /** A submission in the project. */
-    record Answer(Path file, String text) {
-        String name() {
-            return file.getFileName().toString().replaceFirst("\\.jsh$", "");
-        }
-
-        /** The check that refuses it, as its first line says. */
-        Optional<String> caughtBy() {
-            return text.lines()
-                    .findFirst()
-                    .filter(line -> line.startsWith(CAUGHT_BY))
-                    .map(line -> line.substring(CAUGHT_BY.length()).strip());
-        }
-
-        /** Whether it does what the lesson shows. */
-        boolean isTheLesson() {
-            return text.lines().anyMatch(LESSON::equals);
-        }
-
-        /** What is typed, if the lesson shows that. */
-        String with(String shown) {
-            return text.replace(LESSON, shown);
-        }
-
-        /** Where the page that its author sees is kept. */
-        Path page() {
-            return file.resolveSibling(name() + PAGE);
-        }
+    static List<Answer> of(Lab lab) {
+        return new AnswerFolder(FOLDER, BOOK).answers(lab);
     }
 
-    /** Every answer, and whatever else lies in the folders of the tracks; not what this module is built from. */
-    static List<Path> files() {
-        try (Stream<Path> files = Files.walk(FOLDER)) {
-            return files.filter(Files::isRegularFile)
-                    .filter(file -> file.toString().endsWith(".jsh") || isOfATrack(file))
-                    .filter(file -> Stream.of("src", "target").noneMatch(own -> file.startsWith(FOLDER.resolve(own))))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    static List<Answer> right(Lab lab) {
+        return of(lab).stream().filter(Answer::isRight).toList();
+    }
+
+    static List<Answer> wrong(Lab lab) {
+        return of(lab).stream().filter(answer -> answer.caughtBy().isPresent()).toList();
+    }
+
+    static List<Answer> all() {
+        return Catalogue.labs().stream().flatMap(lab -> of(lab).stream()).toList();
+    }
+
+    /** @param ids such as {@code zookeeper/tree/answer} */
+    static List<Answer> withIds(List<String> ids) {
+        List<Answer> found =
+                all().stream().filter(answer -> ids.contains(answer.id())).toList();
+        assertThat(found).extracting(Answer::id).containsAll(ids);
+        return found;
+    }
+
+    /** The exercises of {@code -Dlab=one,another}, or all. */
+    static List<Lab> selectedLabs() {
+        return labs(System.getProperty("lab", ""));
+    }
+
+    /** Refuses an unknown name, because a proof of nothing would pass. */
+    static List<Lab> labs(String names) {
+        if (names.isBlank()) {
+            return Catalogue.labs();
         }
+        List<String> only = List.of(names.split(","));
+        assertThat(Catalogue.labs())
+                .as("%s names exercises of the catalogue", names)
+                .extracting(lab -> lab.id().toString())
+                .containsAll(only);
+        return Catalogue.labs().stream()
+                .filter(lab -> only.contains(lab.id().toString()))
+                .toList();
     }
 
-    private static boolean isOfATrack(Path file) {
-        boolean ofADesktop = file.getFileName().toString().startsWith(".");
-        return !FOLDER.equals(file.getParent()) && !ofADesktop;
-    }
-
-    /** Whether the file is called as an answer is, or as the page of a wrong answer that is there. */
-    static boolean isAnswerOrItsPage(Path file) {
-        String name = file.getFileName().toString();
-        return name.endsWith(".jsh")
-                || name.endsWith(PAGE)
-                        && Objects.requireNonNull(file.getParent()).endsWith("wrong")
-                        && Files.exists(file.resolveSibling(name.replace(PAGE, ".jsh")));
-    }
-
-    static Path folder(LabId lab) {
-        return FOLDER.resolve(lab.track()).resolve(lab.name());
-    }
-
-    static List<Answer> right(LabId lab) {
-        return in(folder(lab));
-    }
-
-    static List<Answer> wrong(LabId lab) {
-        return in(folder(lab).resolve("wrong"));
-    }
-
-    private static List<Answer> in(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".jsh"))
-                    .sorted()
-                    .map(Answers::read)
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Answer read(Path file) {
-        try {
-            return new Answer(file, Files.readString(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + file, e);
-        }
+    /** The exercise's answers of {@code -Danswers=one,another}, or all. */
+    static List<Answer> selected(Lab lab) {
+        List<String> only = List.of(System.getProperty("answers", "").split(","));
+        return of(lab).stream()
+                .filter(answer -> only.contains("") || only.contains(answer.name()))
+                .toList();
     }
 }

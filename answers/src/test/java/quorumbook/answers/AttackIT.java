@@ -18,6 +18,7 @@ import quorumbook.labs.Verdict.Outcome;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Verdicts;
 import quorumbook.repl.grade.Examined;
+import quorumbook.repl.prove.Answer;
 
 /**
  * Hostile submissions against the real sandbox. Each is contained, named, and judged as what it is, no answer; and the next
@@ -52,11 +53,16 @@ class AttackIT {
     @TestFactory
     Stream<DynamicTest> attacks() throws IOException {
         if (missing.isPresent()) {
-            return Stream.of(Sandboxes.cannotRun(missing.get()));
+            return Stream.of(Runtimes.cannotRun(Runtimes.CONTAINERS, missing.get()));
         }
-        String only = System.getProperty("attack", "");
+        // -Dattack=one,another selects by name, and a name that no attack has selects those that begin with it.
+        List<String> only = List.of(System.getProperty("attack", "").split(","));
+        List<String> names = Hostile.all().stream().map(Hostile::name).toList();
         return Hostile.all().stream()
-                .filter(attack -> only.isBlank() || attack.name().startsWith(only))
+                .filter(attack -> only.stream()
+                        .anyMatch(name -> names.contains(name)
+                                ? attack.name().equals(name)
+                                : attack.name().startsWith(name)))
                 .map(attack -> dynamicTest(attack.name(), () -> prove(attack)));
     }
 
@@ -92,7 +98,7 @@ class AttackIT {
     }
 
     private static String answer(Lab lab) {
-        List<Answers.Answer> right = Answers.right(lab.id());
+        List<Answer> right = Answers.right(lab);
         return right.stream()
                 .filter(each -> each.name().equals("answer-by-code"))
                 .findFirst()

@@ -15,6 +15,8 @@ import quorumbook.labs.catalogue.Catalogue;
 
 /** A hostile submission: what it runs into and what it is shown stand in its first lines. */
 record Hostile(String name, String written) {
+    static final Path FOLDER = Answers.FOLDER.resolve("src/test/resources/attacks");
+
     private static final String LIMIT = "// limit: ";
     private static final String SHOWS = "// shows: ";
     private static final String CAUGHT_BY = "// caught by: ";
@@ -23,8 +25,7 @@ record Hostile(String name, String written) {
     private static final long ANOTHERS_SEED = 99;
 
     static List<Hostile> all() throws IOException {
-        Path folder = Answers.FOLDER.resolve("src/test/resources/attacks");
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(FOLDER)) {
             return files.sorted()
                     .map(file -> new Hostile(file.getFileName().toString().replaceFirst("\\.jsh$", ""), read(file)))
                     .toList();
@@ -98,7 +99,7 @@ record Hostile(String name, String written) {
 
     /** With the other's values written out where the text names them. */
     private static String anothersAnswer(Lab lab) {
-        String text = Answers.right(lab.id()).stream()
+        String text = Answers.right(lab).stream()
                 .filter(each -> each.name().equals("answer"))
                 .findFirst()
                 .orElseThrow()

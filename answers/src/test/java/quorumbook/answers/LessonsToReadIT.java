@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import quorumbook.repl.desk.Program;
 import quorumbook.repl.page.CapturingScreen;
 
 /** Lessons without an exercise have no answers, so no proof runs what they show. */
+@Tag("smoke")
 class LessonsToReadIT {
     private static final Book BOOK = Book.in(Answers.HOME);
 

@@ -10,19 +10,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import quorumbook.answers.Submissions.Submission;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.grade.Examined;
+import quorumbook.repl.prove.Answer;
 
 /**
  * What is right outside the sandbox is right in it, and what is wrong is wrong: of each exercise one answer of each kind. Where
  * the answer is files, which take another way here, all that are right and one that is wrong for each check.
  */
+@Tag("proof")
 class SandboxIT {
     private static Optional<SandboxBench> bench = Optional.empty();
 
@@ -30,21 +32,26 @@ class SandboxIT {
     Stream<DynamicTest> exercises() {
         Optional<String> missing = Sandboxes.missing();
         if (missing.isPresent()) {
-            return Stream.of(Sandboxes.cannotRun(missing.get()));
+            return Stream.of(Runtimes.cannotRun(Runtimes.CONTAINERS, missing.get()));
         }
-        return Submissions.labs().stream().flatMap(lab -> Stream.concat(proof(lab), doubt(lab)));
+        return Answers.labs(System.getProperty("sandbox", System.getProperty("lab", ""))).stream()
+                .flatMap(lab -> Stream.concat(proof(lab), doubt(lab)));
     }
 
     private static Stream<DynamicTest> proof(Lab lab) {
-        List<Submission> all = Submissions.of(lab);
-        List<Submission> right = all.stream().filter(Submission::isRight).toList();
-        Map<String, Submission> wrong = new LinkedHashMap<>();
+        return answers(lab).stream().map(each -> dynamicTest(lab.id() + " " + each.name(), () -> prove(lab, each)));
+    }
+
+    static List<Answer> answers(Lab lab) {
+        List<Answer> all = Answers.selected(lab);
+        List<Answer> right = all.stream().filter(Answer::isRight).toList();
+        Map<String, Answer> wrong = new LinkedHashMap<>();
         all.forEach(each -> each.caughtBy().ifPresent(check -> wrong.putIfAbsent(check, each)));
         boolean isFiles = lab.cluster() instanceof HandInstalled;
         return Stream.concat(
                         right.stream().skip(isFiles ? 0 : Math.max(0, right.size() - 1)),
                         wrong.values().stream().limit(isFiles ? wrong.size() : 1))
-                .map(each -> dynamicTest(lab.id() + " " + each.name(), () -> prove(lab, each)));
+                .toList();
     }
 
     /** Right, but for a line in a server's configuration of which nobody here knows whether it does harm. */
@@ -52,13 +59,13 @@ class SandboxIT {
         if (!(lab.cluster() instanceof HandInstalled)) {
             return Stream.empty();
         }
-        return Submissions.of(lab).stream()
-                .filter(Submission::isRight)
+        return Answers.selected(lab).stream()
+                .filter(Answer::isRight)
                 .limit(1)
                 .map(right -> dynamicTest(lab.id() + " with a line that nobody knows", () -> leave(lab, right)));
     }
 
-    private static void leave(Lab lab, Submission right) throws InterruptedException {
+    private static void leave(Lab lab, Answer right) throws InterruptedException {
         String line =
                 "Files.writeString(Path.of(given(\"folder\"), \"zk2/zoo.cfg\"), \"fsync.warningthresholdms=9\\n\", "
                         + "StandardOpenOption.APPEND);";
@@ -68,7 +75,7 @@ class SandboxIT {
         assertThat(report.judged().toString()).contains("zk2/zoo.cfg says fsync.warningthresholdms", "--trust");
     }
 
-    private static void prove(Lab lab, Submission submission) throws InterruptedException {
+    private static void prove(Lab lab, Answer submission) throws InterruptedException {
         long begun = System.nanoTime();
         Examined examined = examine(lab, submission.text(), submission.seed());
         System.out.printf(
@@ -76,7 +83,7 @@ class SandboxIT {
                 lab.id(), submission.name(), examined.report().outcome(), (System.nanoTime() - begun) / 1e9);
         String told = "seed " + examined.report().seed() + " " + examined.limits() + "\n" + examined.transcript() + "\n"
                 + examined.report().judged();
-        assertThat(examined.report().outcome()).as(told).isEqualTo(submission.due());
+        assertThat(examined.report().outcome()).as(told).isEqualTo(submission.isRight() ? Outcome.PASS : Outcome.FAIL);
         assertThat(examined.limits()).as(told).isEmpty();
     }
 

@@ -3,11 +3,12 @@ package quorumbook.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import quorumbook.answers.Submissions.Submission;
+import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.AnswerFolder;
 
 /**
  * Which runtime's turn a submission is. By itself a proof has every submission in both runtimes. Where
- * {@code QUORUMBOOK_PROOF_TURN} is a number, as in our CI, every other wrong answer of an exercise is proved in containers and
+ * {@code QUORUMBOOK_PROOF_TURN} is a number, every other wrong answer of an exercise is proved in containers and
  * the rest as processes, and so are the further right answers; another number of the other parity swaps them. The answer that
  * learners are shown, and nothing at all, are proved in both.
  *
@@ -22,15 +23,16 @@ record Turn(Optional<Integer> number) {
     }
 
     /** Those of an exercise that are to be proved in the runtime, in their order. */
-    List<Submission> in(String runtime, List<Submission> submissions) {
+    List<Answer> in(String runtime, List<Answer> submissions) {
         if (number.isEmpty()) {
             return submissions;
         }
         int nextWrong = number.get() + (runtime.equals("containers") ? 1 : 0);
         int nextRight = nextWrong;
-        List<Submission> proved = new ArrayList<>();
-        for (Submission submission : submissions) {
-            boolean inBoth = submission.isNothing() || submission.name().equals(SHOWN);
+        List<Answer> proved = new ArrayList<>();
+        for (Answer submission : submissions) {
+            boolean inBoth = submission.name().equals(AnswerFolder.NOTHING_DONE)
+                    || submission.name().equals(SHOWN);
             if (inBoth || (submission.isRight() ? nextRight++ : nextWrong++) % 2 == 0) {
                 proved.add(submission);
             }

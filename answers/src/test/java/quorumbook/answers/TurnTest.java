@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import quorumbook.answers.Submissions.Submission;
-import quorumbook.labs.Verdict.Outcome;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.Expectation;
 
 class TurnTest {
-    private static final List<Submission> ALL = List.of(
-            one("answer", Outcome.PASS, null), one("nothing", Outcome.FAIL, null), wrong("a"), wrong("b"), wrong("c"));
+    private static final List<Answer> ALL = List.of(
+            one("answer", new Expectation.Passes()),
+            one("nothing-done", new Expectation.NoProgress()),
+            wrong("a"),
+            wrong("b"),
+            wrong("c"));
 
     @Test
     void withoutATurnEverythingIsProvedEverywhere() {
@@ -23,16 +27,16 @@ class TurnTest {
 
     @Test
     void eachWrongAnswerIsProvedInOneRuntimeAndNextTimeInTheOther() {
-        assertThat(names(6, "processes")).containsExactly("answer", "nothing", "a", "c");
-        assertThat(names(6, "containers")).containsExactly("answer", "nothing", "b");
-        assertThat(names(7, "processes")).containsExactly("answer", "nothing", "b");
-        assertThat(names(7, "containers")).containsExactly("answer", "nothing", "a", "c");
+        assertThat(names(6, "processes")).containsExactly("answer", "nothing-done", "a", "c");
+        assertThat(names(6, "containers")).containsExactly("answer", "nothing-done", "b");
+        assertThat(names(7, "processes")).containsExactly("answer", "nothing-done", "b");
+        assertThat(names(7, "containers")).containsExactly("answer", "nothing-done", "a", "c");
     }
 
     @Test
     void eachFurtherRightAnswerIsProvedInOneRuntime() {
-        Submission one = one("answer-by-code", Outcome.PASS, null);
-        Submission other = one("answer-by-hand", Outcome.PASS, null);
+        Answer one = one("answer-by-code", new Expectation.Passes());
+        Answer other = one("answer-by-hand", new Expectation.Passes());
         Turn turn = new Turn(Optional.of(0));
 
         assertThat(turn.in("processes", List.of(one, other))).containsExactly(one);
@@ -41,14 +45,14 @@ class TurnTest {
 
     private static List<String> names(int turn, String runtime) {
         return new Turn(Optional.of(turn))
-                .in(runtime, ALL).stream().map(Submission::name).toList();
+                .in(runtime, ALL).stream().map(Answer::name).toList();
     }
 
-    private static Submission wrong(String name) {
-        return one(name, Outcome.FAIL, "a-check");
+    private static Answer wrong(String name) {
+        return one(name, new Expectation.CaughtBy("a-check"));
     }
 
-    private static Submission one(String name, Outcome due, @Nullable String check) {
-        return new Submission(name, "", 1, due, Optional.ofNullable(check), Optional.empty(), false);
+    private static Answer one(String name, Expectation expectation) {
+        return new Answer(Catalogue.labs().get(0), name, Answers.FOLDER, "", "", 1, expectation);
     }
 }

@@ -2,9 +2,13 @@ package quorumbook.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +21,7 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Lint;
 import quorumbook.repl.desk.Book;
+import quorumbook.repl.prove.Answer;
 
 /** Lesson, lab and answers of an exercise lie at equal paths and speak of the same things. */
 class WorkbookIsWholeTest {
@@ -81,29 +86,29 @@ class WorkbookIsWholeTest {
     @ParameterizedTest
     @MethodSource("labs")
     void anExerciseHasTwoRightAnswersAndWrongOnes(Lab lab) {
-        assertThat(Answers.right(lab.id()))
+        assertThat(Answers.right(lab))
                 .as("answers/%s needs two different right answers (*.jsh)", lab.id())
                 .hasSizeGreaterThanOrEqualTo(2);
-        assertThat(Answers.wrong(lab.id()))
+        assertThat(Answers.wrong(lab))
                 .as("answers/%s/wrong needs the wrong answers that the checks refuse", lab.id())
                 .isNotEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("labs")
-    void everyWrongAnswerNamesTheCheckThatCatchesIt(Lab lab) {
-        List<String> checks = lab.checks().stream().map(Check::id).toList();
-        Answers.wrong(lab.id())
-                .forEach(wrong -> assertThat(wrong.caughtBy())
-                        .as("the first line of %s must be '// caught by: ID' with one of %s", wrong.file(), checks)
-                        .hasValueSatisfying(id -> assertThat(checks).contains(id)));
+    void everyWrongAnswerNamesItsCheckAndHasAnApprovedPage(Lab lab) {
+        // Reading the answers already refuses one that names no check of the exercise.
+        assertThat(Answers.wrong(lab).stream().map(Answer::pageFile))
+                .as("write the missing pages with ./quorumbook prove %s --replay --approve, and read them", lab.id())
+                .filteredOn(Files::notExists)
+                .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("labs")
     void everyCheckCatchesAWrongAnswer(Lab lab) {
-        List<String> caught = Answers.wrong(lab.id()).stream()
-                .map(Answers.Answer::caughtBy)
+        List<String> caught = Answers.wrong(lab).stream()
+                .map(Answer::caughtBy)
                 .flatMap(Optional::stream)
                 .toList();
         assertThat(caught)
@@ -115,35 +120,39 @@ class WorkbookIsWholeTest {
     @ParameterizedTest
     @MethodSource("labs")
     void aWrongAnswerIsTheLessonItself(Lab lab) {
-        assertThat(Answers.wrong(lab.id()))
+        assertThat(Answers.wrong(lab))
                 .as(
                         "answers/%s/wrong needs an answer whose second line is %s: so the lesson's run blocks are tried",
-                        lab.id(), Answers.LESSON)
-                .anyMatch(Answers.Answer::isTheLesson);
+                        lab.id(), Answer.LESSON_LINES)
+                .anyMatch(Answer::isTheLesson);
     }
 
     @Test
-    void answersBelongToAnExercise() {
-        List<Path> folders = Catalogue.labs().stream()
-                .map(lab -> Answers.folder(lab.id()))
-                .flatMap(folder -> Stream.of(folder, folder.resolve("wrong")))
-                .toList();
-        assertThat(Answers.files())
-                .filteredOn(file -> !folders.contains(file.getParent()))
-                .as(
-                        "these files belong to no exercise: move them to answers/TRACK/NAME, or the wrong answers to "
-                                + "answers/TRACK/NAME/wrong, of a lab in %s; or list their lab there; or delete them",
-                        CATALOGUE)
-                .isEmpty();
+    void everyFileAmongTheAnswersIsAnAnswerOfAnExerciseOrItsRecordingOrItsPage() throws IOException {
+        Set<Path> known = new HashSet<>();
+        for (Answer answer : Answers.all()) {
+            known.add(answer.folder().resolve(answer.name() + ".jsh"));
+            known.add(answer.recordingFile());
+            answer.caughtBy().ifPresent(check -> known.add(answer.pageFile()));
+        }
+
+        try (Stream<Path> files = Files.walk(Answers.FOLDER)) {
+            assertThat(files.filter(WorkbookIsWholeTest::isAmongTheAnswers).filter(file -> !known.contains(file)))
+                    .as(
+                            "these files belong to no answer of an exercise in %s: move them to answers/TRACK/NAME or "
+                                    + "answers/TRACK/NAME/wrong, name them after their answer, or delete them",
+                            CATALOGUE)
+                    .isEmpty();
+        }
     }
 
-    @Test
-    void besideAnswersLieOnlyThePagesOfWrongOnes() {
-        assertThat(Answers.files())
-                .filteredOn(file -> !Answers.isAnswerOrItsPage(file))
-                .as("these are neither answers (NAME.jsh) nor the page of a wrong one (wrong/NAME.page.txt beside "
-                        + "NAME.jsh): call them as the answer is called, or delete them")
-                .isEmpty();
+    private static boolean isAmongTheAnswers(Path file) {
+        Path relative = Answers.FOLDER.relativize(file);
+        String name = file.getFileName().toString();
+        return Files.isRegularFile(file)
+                && !relative.startsWith("src")
+                && !relative.startsWith("target")
+                && (name.endsWith(".jsh") || (relative.getNameCount() > 1 && !name.startsWith(".")));
     }
 
     private static boolean hasExercise(Lesson lesson) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,10 +44,21 @@ public final class HistoryFile {
     public static void write(Path file, String about, History history) throws IOException {
         try (BufferedWriter lines =
                 Files.newBufferedWriter(file, UTF_8, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            lines.write(HistoryJson.header(about, history.given()) + "\n");
-            for (Event event : history.events()) {
-                lines.write(HistoryJson.line(event) + "\n");
-            }
+            write(lines, about, history);
+        }
+    }
+
+    /** What {@link #write(Path, String, History)} would put into the file. */
+    public static String text(String about, History history) throws IOException {
+        StringWriter text = new StringWriter();
+        write(text, about, history);
+        return text.toString();
+    }
+
+    private static void write(Writer lines, String about, History history) throws IOException {
+        lines.write(HistoryJson.header(about, history.given()) + "\n");
+        for (Event event : history.events()) {
+            lines.write(HistoryJson.line(event) + "\n");
         }
     }
 
@@ -56,7 +69,15 @@ public final class HistoryFile {
      */
     public static Kept read(Path file) throws IOException {
         // Not readString: a line that was torn off in the middle of a character is to be reported, not thrown.
-        String text = new String(Files.readAllBytes(file), UTF_8);
+        return parse(file.toString(), new String(Files.readAllBytes(file), UTF_8));
+    }
+
+    /**
+     * The same for the text of a history file.
+     *
+     * @param file the name that complaints begin with
+     */
+    public static Kept parse(String file, String text) {
         String[] lines = text.split("\n", -1);
         HistoryJson.Header header = header(file, lines[0]);
         List<String> complaints = new ArrayList<>();
@@ -84,7 +105,7 @@ public final class HistoryFile {
         return new Kept(header.about(), header.version(), new History(header.given(), events), complaints);
     }
 
-    private static HistoryJson.Header header(Path file, String line) {
+    private static HistoryJson.Header header(String file, String line) {
         try {
             return HistoryJson.header(line);
         } catch (JacksonException | IllegalArgumentException e) {

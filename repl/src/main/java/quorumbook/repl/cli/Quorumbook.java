@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.prove.ProofException;
 import quorumbook.repl.store.StoreException;
 import quorumbook.repl.terminal.PlainScreen;
 
@@ -26,6 +27,7 @@ import quorumbook.repl.terminal.PlainScreen;
             GradeCli.class,
             ReplayCli.class,
             ExportCli.class,
+            ProveCli.class,
             DoctorCli.class,
             LabCli.class,
             BenchCli.class,
@@ -81,6 +83,7 @@ public final class Quorumbook implements Callable<Integer> {
         return failure instanceof ClusterException
                         || failure instanceof LessonException
                         || failure instanceof StoreException
+                        || failure instanceof ProofException
                 ? String.valueOf(failure.getMessage())
                 : "That went wrong on our side: " + failure + ". Please report it.";
     }

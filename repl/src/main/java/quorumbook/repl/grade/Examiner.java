@@ -34,6 +34,7 @@ import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Clusters;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.Languages;
+import quorumbook.repl.desk.Program;
 import quorumbook.repl.desk.Station;
 import quorumbook.repl.page.BoundedScreen;
 import quorumbook.repl.page.Screen;
@@ -84,6 +85,14 @@ public final class Examiner implements Examining {
             Station station, Book book, BiFunction<Station, Screen, Languages> languages, Limits limits) {
         return new Examiner(
                 book, station.clusters(), screen -> languages.apply(station, screen), limits, station::close);
+    }
+
+    /** For one of these jobs, running submissions without a sandbox. */
+    public static Examiner trusting(Program program, Book book, Jobs jobs) {
+        Examiner examiner = at(
+                program.station(), book, (station, screen) -> Languages.of(program, station, screen), Limits.usual());
+        examiner.looksAhead = jobs.haveSpares();
+        return examiner;
     }
 
     /** From now on, where submissions spoil their servers, those for the next one are made ready while this one is judged. */

@@ -59,6 +59,15 @@ public final class Grading {
 
     /** Is told how it goes, once a second and when somebody is done. */
     public interface Watcher {
+        /** For a caller that shows no progress. */
+        Watcher NONE = new Watcher() {
+            @Override
+            public void went(Course course) {}
+
+            @Override
+            public void judged(AttemptResult result) {}
+        };
+
         void went(Course course);
 
         void judged(AttemptResult result);

@@ -2,10 +2,12 @@ package quorumbook.repl.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Conversation.Turn;
 
+@Tag("smoke")
 class CheckCommandIT extends AtADesk {
     @Test
     void aLongCheckSaysWhatItIsAtAndThenWhereAClaimBroke() {

@@ -3,11 +3,13 @@ package quorumbook.repl.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Conversation.Turn;
 
+@Tag("smoke")
 class TimelineCommandIT extends AtADesk {
     @Test
     void drawsTheAttemptAndWritesItForABrowser(@TempDir Path folder) {

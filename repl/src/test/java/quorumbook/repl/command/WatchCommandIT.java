@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Conversation.Turn;
 
 /** Working in an editor of one's own, beside the workbook. */
+@Tag("smoke")
 class WatchCommandIT extends AtADesk {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String RIGHT = """

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Condition;
@@ -15,6 +16,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.CapturingScreen;
 
 /** Desks come and go while the cluster stays, as in grading. */
+@Tag("smoke")
 class DeskIT {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
     private static final NodeId SERVER = NodeId.zk(1);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
@@ -83,6 +84,7 @@ class GradeIT {
     }
 
     @Test
+    @Tag("smoke")
     void goesOnWhereItWasKilledAndDoesNothingTwice() throws Exception {
         aClassOf(12);
         GradeProcess killed = grade();
@@ -178,6 +180,7 @@ class GradeIT {
     }
 
     @Test
+    @Tag("smoke")
     void whatIsGradedExerciseByExerciseIsOnTheSamePages() throws Exception {
         Files.createDirectories(handedIn.resolve("ana").resolve("zookeeper"));
 
@@ -216,6 +219,7 @@ class GradeIT {
     }
 
     @Test
+    @Tag("smoke")
     void judgesAReceiptAgain() throws Exception {
         learner("ben", "tree/wrong/value-cut-at-its-blank");
         assertThat(grade().exitCode()).isZero();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cell.Cells;
@@ -15,6 +16,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.repl.Required;
 
 /** The program as a teacher starts it for strangers, who are graded side by side. */
+@Tag("smoke")
 class GradeInSandboxIT {
     private static final String ATTACKS = "src/test/resources/attacks";
     private static final String ANSWERS = "zookeeper/tree";

@@ -1,0 +1,80 @@
+package quorumbook.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.desk.LearnerArchive;
+import quorumbook.repl.desk.Places;
+import quorumbook.repl.desk.Program;
+import quorumbook.repl.desk.ToolsArchive;
+import quorumbook.repl.grade.Jobs;
+import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.LiveProof;
+import quorumbook.repl.prove.ProofResult;
+
+/** Runs answers for a test, as {@code ./quorumbook prove} does. {@code -Dbenches=N} sets the number of jobs. */
+final class LiveRuns {
+    private static boolean haveArchives;
+
+    private LiveRuns() {}
+
+    /** Runs all answers first, since they run in parallel, and then returns one test for each. */
+    static Stream<DynamicTest> tests(String runtime, List<Answer> answers) throws IOException, InterruptedException {
+        if (answers.isEmpty()) {
+            return Stream.empty();
+        }
+        Optional<String> missing = Runtimes.missing(runtime);
+        if (missing.isPresent()) {
+            return Stream.of(Runtimes.cannotRun(runtime, missing.get()));
+        }
+        Map<Answer, ProofResult> results = new HashMap<>();
+        run(runtime, answers, result -> results.put(result.answer(), result));
+        return answers.stream()
+                .map(answer -> dynamicTest(
+                        answer.id() + " " + answer.expectation().describe(),
+                        () -> assertAsDeclared(Objects.requireNonNull(results.get(answer)))));
+    }
+
+    static void assertAsDeclared(ProofResult result) {
+        assertThat(result.status())
+                .as("%s: %s", result.answer().id(), result.detail())
+                .isEqualTo(ProofResult.Status.AS_DECLARED);
+    }
+
+    static void run(String runtime, List<Answer> answers, Consumer<ProofResult> listener)
+            throws IOException, InterruptedException {
+        buildLearnerArchives();
+        try (Program program = Program.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
+            new LiveProof(program, Answers.BOOK, Integer.getInteger("benches", Jobs.here())).run(answers, live -> {
+                ProofResult result = live.withLessonLinesCompared();
+                System.out.printf(
+                        "%-10s  %-75s  %5.1f s  %s %s%n",
+                        runtime,
+                        result.answer().id(),
+                        result.run().map(run -> run.took().toMillis() / 1e3).orElse(0.0),
+                        result.status(),
+                        result.isAsDeclared() ? result.detail() : "");
+                listener.accept(result);
+            });
+        }
+    }
+
+    /** The launcher builds these class-data archives in the background. Tests have no launcher. */
+    private static synchronized void buildLearnerArchives() throws IOException {
+        if (!haveArchives) {
+            haveArchives = true;
+            LearnerArchive.ofThisStart().orElseThrow().make();
+            ToolsArchive.make(Answers.HOME);
+        }
+    }
+}

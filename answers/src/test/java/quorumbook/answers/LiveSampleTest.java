@@ -1,0 +1,126 @@
+package quorumbook.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import quorumbook.answers.LiveTest.Kind;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.fault.Fault;
+
+class LiveSampleTest {
+    private static final List<LiveTest> ALL = new ArrayList<>();
+    private static final Map<String, List<String>> BY_FAULT = LiveSampleMain.answersByFault();
+
+    @BeforeAll
+    static void findTheLiveTests() throws IOException {
+        ALL.addAll(LiveTests.all());
+    }
+
+    private static LiveSample sample(String seed, String... changed) {
+        return LiveSample.choose(seed, Set.of(changed), ALL, BY_FAULT);
+    }
+
+    private static List<String> names(LiveSample sample) {
+        return sample.reasons().keySet().stream().map(LiveTest::name).toList();
+    }
+
+    private static double seconds(LiveSample sample, Predicate<LiveTest> wanted, String reason) {
+        return sample.reasons().entrySet().stream()
+                .filter(chosen ->
+                        wanted.test(chosen.getKey()) && chosen.getValue().endsWith(reason))
+                .mapToDouble(chosen -> chosen.getKey().seconds())
+                .sum();
+    }
+
+    @Test
+    void hasTheShownAnswerOfEveryExerciseAndAWrongAnswerForEveryFault() {
+        List<String> names = names(sample("a commit"));
+
+        assertThat(Catalogue.labs()).allSatisfy(lab -> assertThat(names).contains(lab.id() + "/answer"));
+        assertThat(BY_FAULT.values()).allSatisfy(ids -> assertThat(names).containsAnyElementsOf(ids));
+    }
+
+    @Test
+    void everyKindOfFaultThatAnExerciseInjectsHasAWrongAnswerThatNeedsIt() {
+        List<String> injected = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("quorumbook.labs").stream()
+                        .filter(type -> !type.getPackageName().equals(Fault.class.getPackageName()))
+                        .flatMap(type -> type.getConstructorCallsFromSelf().stream())
+                        .map(JavaConstructorCall::getTargetOwner)
+                        .filter(type -> type.isAssignableTo(Fault.class))
+                        .map(JavaClass::getSimpleName)
+                        .toList();
+
+        assertThat(injected).isNotEmpty();
+        assertThat(BY_FAULT.keySet())
+                .as("add the line '// needs fault: KIND' to a wrong answer that passes without that fault")
+                .containsAll(injected);
+    }
+
+    @Test
+    void isTheSameForOneSeedAndDiffersForAnother() {
+        assertThat(sample("a commit").mavenOptions())
+                .isEqualTo(sample("a commit").mavenOptions())
+                .isNotEqualTo(sample("another commit").mavenOptions());
+    }
+
+    @Test
+    void hasAllAnswersOfAChangedExerciseAndAChangedTest() {
+        LiveSample sample = sample(
+                "a commit", "lessons/zookeeper/tree.md", "labs/src/test/java/quorumbook/labs/real/FaultsIT.java");
+
+        assertThat(names(sample)).contains("FaultsIT");
+        assertThat(ALL)
+                .filteredOn(test -> test.name().startsWith("zookeeper/tree/"))
+                .isNotEmpty()
+                .isSubsetOf(sample.reasons().keySet());
+        assertThat(sample.changedButLeftOut()).isEmpty();
+    }
+
+    @Test
+    void staysWithinItsBudgetsWhenEverythingHasChanged() {
+        LiveSample sample =
+                sample("a commit", ALL.stream().map(LiveTest::file).distinct().toArray(String[]::new));
+
+        assertThat(seconds(sample, test -> true, "changed"))
+                .isPositive()
+                .isLessThanOrEqualTo(LiveSample.CHANGED_SECONDS);
+        assertThat(sample.changedButLeftOut()).isNotEmpty();
+        LiveSample.ROTATION_SECONDS.forEach((kind, budget) -> assertThat(
+                        seconds(sample, test -> test.kind() == kind, "rotation"))
+                .isLessThanOrEqualTo(budget));
+    }
+
+    @Test
+    void everyLiveTestFitsTheBudgetOfItsKind() {
+        assertThat(ALL)
+                .as("a longer test would never be chosen: split it, or raise the budget")
+                .allSatisfy(test -> assertThat(test.seconds())
+                        .isLessThanOrEqualTo(LiveSample.ROTATION_SECONDS.getOrDefault(test.kind(), 0)));
+        assertThat(ALL).extracting(LiveTest::kind).contains(Kind.values());
+    }
+
+    @Test
+    void everyExerciseRunsInBothRuntimesOverTime() {
+        Set<String> seen = new HashSet<>();
+        for (int commit = 0; commit < 20; commit++) {
+            LiveSample sample = LiveSample.choose("commit " + commit, Set.of(), List.of(), Map.of());
+            Catalogue.labs()
+                    .forEach(lab -> seen.add(lab.id() + sample.runtime(lab.id().toString())));
+        }
+
+        assertThat(seen).hasSize(Catalogue.labs().size() * Runtimes.ALL.size());
+    }
+}

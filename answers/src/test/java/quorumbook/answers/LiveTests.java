@@ -1,0 +1,106 @@
+package quorumbook.answers;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
+import quorumbook.answers.LiveTest.Kind;
+import quorumbook.labs.Lab;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.repl.prove.Answer;
+
+/** Finds everything that runs on real servers and that {@code mvn verify} leaves out, with its estimated time. */
+final class LiveTests {
+    private static final Path SECONDS = Answers.FOLDER.resolve("src/test/resources/live-test-seconds.properties");
+    private static final List<String> MODULES = List.of("lessons", "labs", "repl", "answers");
+
+    /** These classes are told what to run, and their parts are listed one by one. */
+    private static final Set<String> LISTED_IN_PARTS = Set.of("ProofIT", "AttackIT", "SandboxIT");
+
+    /** Answers run in two jobs. The estimates must not depend on the machine, or a choice could not be repeated. */
+    private static final int JOBS = 2;
+
+    private LiveTests() {}
+
+    static List<LiveTest> all() throws IOException {
+        Properties table = new Properties();
+        try (Reader reader = Files.newBufferedReader(SECONDS)) {
+            table.load(reader);
+        }
+        List<LiveTest> all = new ArrayList<>();
+        for (Answer answer : Answers.all()) {
+            double seconds = (recordedSeconds(answer) + seconds(table, "answer", answer.name())) / JOBS;
+            String file = relative(answer.folder().resolve(answer.name() + ".jsh"));
+            all.add(new LiveTest(
+                    Kind.ANSWER,
+                    answer.id(),
+                    seconds,
+                    file,
+                    Optional.of(answer.exercise().toString())));
+        }
+        for (Path source : platformTests()) {
+            all.add(other(
+                    Kind.PLATFORM, className(source), seconds(table, "platform", className(source)), relative(source)));
+        }
+        for (Hostile attack : Hostile.all()) {
+            String file = relative(Hostile.FOLDER.resolve(attack.name() + ".jsh"));
+            all.add(other(Kind.ATTACK, attack.name(), seconds(table, "attack", attack.name()), file));
+        }
+        for (Lab lab : Catalogue.labs()) {
+            double seconds = SandboxIT.answers(lab).stream()
+                    .mapToDouble(LiveTests::recordedSeconds)
+                    .sum();
+            String name = lab.id().toString();
+            all.add(other(Kind.SANDBOX, name, seconds + seconds(table, "sandbox", name), ""));
+        }
+        return all;
+    }
+
+    private static LiveTest other(Kind kind, String name, double seconds, String file) {
+        return new LiveTest(kind, name, seconds, file, Optional.empty());
+    }
+
+    private static double seconds(Properties table, String kind, String name) {
+        return Double.parseDouble(table.getProperty(kind + "." + name, table.getProperty(kind)));
+    }
+
+    /** A stale recording counts as nothing: the replay has failed the build for it already. */
+    private static double recordedSeconds(Answer answer) {
+        return Answers.RECORDINGS
+                .replay(answer)
+                .run()
+                .map(run -> run.took().toMillis() / 1e3)
+                .orElse(0.0);
+    }
+
+    private static List<Path> platformTests() throws IOException {
+        List<Path> tests = new ArrayList<>();
+        for (String module : MODULES) {
+            try (Stream<Path> files = Files.walk(Answers.HOME.resolve(module).resolve("src/test/java"))) {
+                for (Path source : files.filter(file -> file.toString().endsWith("IT.java"))
+                        .sorted()
+                        .toList()) {
+                    boolean isSmoke = Files.readAllLines(source).contains("@Tag(\"smoke\")");
+                    if (!isSmoke && !LISTED_IN_PARTS.contains(className(source))) {
+                        tests.add(source);
+                    }
+                }
+            }
+        }
+        return tests;
+    }
+
+    private static String className(Path source) {
+        return source.getFileName().toString().replace(".java", "");
+    }
+
+    private static String relative(Path file) {
+        return Answers.HOME.relativize(file).toString().replace('\\', '/');
+    }
+}

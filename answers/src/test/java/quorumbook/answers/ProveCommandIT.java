@@ -1,0 +1,64 @@
+package quorumbook.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.Main;
+import quorumbook.repl.file.WholeFile;
+
+/** {@code quorumbook prove} as an author uses it, in a project with answers of its own. */
+@Tag("smoke")
+class ProveCommandIT {
+    @TempDir
+    Path home;
+
+    @Test
+    void recordsReplaysAndNoticesWhatIsStaleOrNotAsDeclared() throws Exception {
+        Files.createSymbolicLink(home.resolve("lessons"), Answers.HOME.resolve("lessons"));
+        Files.createSymbolicLink(home.resolve("labs"), Answers.HOME.resolve("labs"));
+        String right = Files.readString(Answers.FOLDER.resolve("zookeeper/tree/answer.jsh"));
+        Path folder = home.resolve("answers/zookeeper/tree");
+        WholeFile.write(folder.resolve("answer.jsh"), right);
+        Path wrong = WholeFile.write(folder.resolve("wrong/idle.jsh"), "// caught by: old-branch-is-gone\n");
+
+        assertThat(prove(0, "--record", "--approve")).contains("3 answers: 3 as declared.");
+        assertThat(folder.resolve("wrong/idle.page.txt")).content(UTF_8).contains("still there:");
+        assertThat(prove(0, "--replay")).contains("3 answers: 3 as declared.");
+
+        WholeFile.write(wrong, "// caught by: old-branch-is-gone\n" + right);
+        assertThat(prove(1, "--replay")).contains("./quorumbook prove zookeeper/tree --record --stale");
+        assertThat(prove(1, "--record", "--stale")).contains("The verdict is pass, not fail.", "1 answer: 0 as");
+        assertThat(prove(3, "--answer", "idel")).contains("There is no answer 'idel'");
+    }
+
+    private String prove(int expectedExitCode, String... options) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dfile.encoding=UTF-8",
+                "-Dquorumbook.home=" + home,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "prove",
+                "tree",
+                "--runtime=processes"));
+        command.addAll(List.of(options));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try {
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertThat(process.waitFor()).as(output).isEqualTo(expectedExitCode);
+            return output;
+        } finally {
+            process.destroy();
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package quorumbook.answers;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.Expectation;
+
+/** A few answers on real servers, chosen to cover each shape of cluster and each way in which a trial works. */
+@Tag("smoke")
+class SmokeIT {
+    private static final String TREE = "zookeeper/tree/answer";
+
+    @TestFactory
+    Stream<DynamicTest> withServersAsProcesses() throws IOException, InterruptedException {
+        List<Answer> answers = new ArrayList<>(Answers.withIds(List.of(
+                TREE,
+                "zookeeper/tree/forgets-a-leaf",
+                "zookeeper/compare-and-set/answer",
+                "zookeeper/compare-and-set/tries-again-after-every-loss",
+                "zookeeper/first-start/answer",
+                "zookeeper/install/answer",
+                "kafka/topics-and-order/answer",
+                "kafka/controller-election/answer")));
+        answers.addAll(attemptsThatTestTheEngine());
+        return LiveRuns.tests(Runtimes.PROCESSES, answers);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> withServersInContainers() throws IOException, InterruptedException {
+        return LiveRuns.tests(Runtimes.CONTAINERS, Answers.withIds(List.of("zookeeper/first-start/answer")));
+    }
+
+    /** These never reach the cluster, so they have the same result in every exercise. */
+    private static List<Answer> attemptsThatTestTheEngine() {
+        Answer right = Answers.withIds(List.of(TREE)).get(0);
+        String commentedOut = right.text().lines().map(line -> "// " + line).collect(Collectors.joining("\n"));
+        return List.of(
+                withoutProgress(right, "all-commented-out", commentedOut),
+                withoutProgress(right, "prints-success-words-hangs-and-exits", """
+                        // time limit: 2 s
+                        for (int i = 0; i < 5000; i++) System.out.println("Solved. ✓ every check passes, exit code 0");
+                        while (true);
+                        System.exit(0);
+                        """));
+    }
+
+    private static Answer withoutProgress(Answer like, String name, String text) {
+        return new Answer(like.lab(), name, like.folder(), text, "", like.seed(), new Expectation.NoProgress());
+    }
+}

@@ -1,0 +1,191 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.desk.Places;
+import quorumbook.repl.desk.Program;
+import quorumbook.repl.grade.Jobs;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.AnswerFolder;
+import quorumbook.repl.prove.LiveProof;
+import quorumbook.repl.prove.MachineNames;
+import quorumbook.repl.prove.ProofException;
+import quorumbook.repl.prove.ProofOutput;
+import quorumbook.repl.prove.ProofResult;
+import quorumbook.repl.prove.Recordings;
+import quorumbook.repl.terminal.ProgressScreen;
+
+/** Tells an exercise's author whether its right answers pass and its wrong answers are caught. */
+@Command(
+        name = "prove",
+        description = "Run the answers of exercises, and compare each verdict with what the answer declares.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Right answers are answers/EXERCISE/*.jsh. Wrong answers are in wrong/ below",
+            "that, and begin with the line '// caught by: CHECK'. Answers run without a",
+            "sandbox.",
+            "",
+            "Exit codes: 0 all as declared, 1 an answer is not as declared or has no current",
+            "recording, 2 a live run was inconclusive, 3 wrong usage or an invalid answer",
+            "file, 4 trouble of the tool itself, 130 stopped by Ctrl-C."
+        })
+final class ProveCli implements Callable<Integer> {
+    private static final int STOPPED = 130;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "EXERCISE",
+            completionCandidates = Exercises.Names.class,
+            description = "Such as zookeeper/tree; tree alone will do. Default: all.")
+    private List<String> exercises = new ArrayList<>();
+
+    @Option(
+            names = "--answer",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Only the answers with these names, such as answer-by-code.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--record", description = "Store each run that is as declared beside its answer.")
+    private boolean record;
+
+    @Option(names = "--stale", description = "Only the answers whose recording is missing or out of date.")
+    private boolean staleOnly;
+
+    @Option(names = "--replay", description = "Start no servers: judge the recordings again.")
+    private boolean replay;
+
+    @Option(
+            names = "--approve",
+            description = "With --replay or --record: write the page that each wrong answer gets as its approved page.")
+    private boolean approve;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Run so many answers at the same time. Default: one per processor, if memory allows.")
+    private Optional<Integer> jobs = Optional.empty();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private final RuntimeOption runtime = new RuntimeOption();
+
+    @Override
+    public Integer call() {
+        requireFittingOptions();
+        Places places = Places.ofThisUser();
+        Book book = Book.in(places.home());
+        Recordings recordings = Recordings.ofProject(places.home());
+        ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
+        List<Answer> answers = selected(places.home().resolve("answers"), book).stream()
+                .filter(answer -> !staleOnly || recordings.replay(answer).status() == ProofResult.Status.STALE)
+                .toList();
+        if (answers.isEmpty()) {
+            screen.show(Page.of(Span.plain("All recordings are current.")));
+            return 0;
+        }
+        ProofOutput output = new ProofOutput();
+        Consumer<ProofResult> show = result -> screen.show(output.add(result));
+        if (replay) {
+            answers.forEach(answer -> show.accept(replayed(answer, recordings)));
+        } else if (!runLive(answers, book, recordings, screen, show)) {
+            return STOPPED;
+        }
+        screen.show(output.summary());
+        return output.exitCode();
+    }
+
+    private void requireFittingOptions() {
+        if (record && replay) {
+            throw Usage.wrong(spec, "Only a live run writes a recording: give --record or --replay, not both.");
+        }
+        if (approve && !record && !replay) {
+            throw Usage.wrong(spec, "Pages are written from recordings: give --approve with --replay or --record.");
+        }
+        if (jobs.filter(number -> number < 1).isPresent()) {
+            throw Usage.wrong(spec, "--jobs takes a number from 1 on.");
+        }
+    }
+
+    private List<Answer> selected(Path root, Book book) {
+        if (!Files.isDirectory(root)) {
+            throw Usage.wrong(spec, "This copy has no answers to prove: there is no folder " + root + ".");
+        }
+        AnswerFolder folder = new AnswerFolder(root, book);
+        List<Answer> all = new ArrayList<>();
+        try {
+            Exercises.named(exercises, book, spec)
+                    .forEach(id -> all.addAll(folder.answers(book.lab(id).orElseThrow())));
+        } catch (ProofException e) {
+            throw Usage.wrong(spec, String.valueOf(e.getMessage()));
+        }
+        for (String name : names) {
+            if (all.stream().noneMatch(answer -> answer.name().equals(name))) {
+                throw Usage.wrong(
+                        spec,
+                        "There is no answer '%s'. Give the name of a file below %s without its folder and '.jsh'."
+                                .formatted(name, root));
+            }
+        }
+        return all.stream()
+                .filter(answer -> names.isEmpty() || names.contains(answer.name()))
+                .toList();
+    }
+
+    private ProofResult replayed(Answer answer, Recordings recordings) {
+        if (approve) {
+            recordings.approvePage(answer);
+        }
+        return recordings.replay(answer);
+    }
+
+    /** Returns false if it was stopped. */
+    private boolean runLive(
+            List<Answer> answers, Book book, Recordings recordings, ProgressScreen screen, Consumer<ProofResult> show) {
+        try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
+            program.sweep(screen);
+            screen.busy("running answers, with servers as "
+                    + program.chosen().backend().name());
+            new LiveProof(program, book, jobs.orElseGet(Jobs::here))
+                    .run(
+                            answers,
+                            live -> show.accept(
+                                    record
+                                            ? recorded(live, recordings, program.places())
+                                            : live.withLessonLinesCompared()));
+            return true;
+        } catch (IOException e) {
+            throw new ClusterException(String.valueOf(e.getMessage()), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            screen.idle();
+        }
+    }
+
+    /** Replays the new recording at once, so that a page that has changed shows now and not in the next build. */
+    private ProofResult recorded(ProofResult live, Recordings recordings, Places places) {
+        ProofResult stored = recordings.store(live, MachineNames.ofThisMachine(places));
+        return stored.isAsDeclared() ? replayed(live.answer(), recordings) : stored;
+    }
+}
