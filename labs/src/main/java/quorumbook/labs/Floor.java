@@ -15,7 +15,9 @@ import java.util.StringJoiner;
  *
  * @param waits by what is waited for
  * @param steps how often each is taken; of those that are taken at the same time, one counts
+ * @deprecated nothing reads it; it stays so that exercises which declare one still compile
  */
+@Deprecated
 public record Floor(Map<String, Duration> waits, Map<Step, Integer> steps) {
     public Floor {
         waits = Collections.unmodifiableMap(new LinkedHashMap<>(waits));

@@ -34,7 +34,12 @@ public interface Lab {
         return 0;
     }
 
-    /** The least that an attempt with faults takes, whoever does it; nothing if it is only as slow as the machine. */
+    /**
+     * The least time that an attempt takes.
+     *
+     * @deprecated nothing reads it; do not override it
+     */
+    @Deprecated
     default Floor floor() {
         return Floor.none();
     }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.Capability;
@@ -48,11 +47,6 @@ public final class Acks implements Lab {
     @Override
     public Set<Capability> demands() {
         return Set.of(Capability.PAUSE, Capability.KILL);
-    }
-
-    @Override
-    public Floor floor() {
-        return AcksStory.FLOOR;
     }
 
     @Override

@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Patience;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.history.Event;
@@ -32,12 +30,6 @@ final class AcksStory {
 
     /** What the values of each try in peace begin with; "b" and "c" are those of the rounds. */
     private static final List<String> TRIES = List.of("a-", "d-");
-
-    static final Floor FLOOR = Stream.generate(
-                    () -> DyingLeader.FLOOR.and(Floor.Step.PROGRAM, 1).and(Floor.Step.BROKER, 1))
-            .limit(AcksRound.ROUNDS)
-            .reduce(Floor.none(), Floor::and)
-            .and("until the next handful of the first round is given up", DyingLeader.GIVEN_UP);
 
     private final Bench bench;
     private final Recorder recorder;

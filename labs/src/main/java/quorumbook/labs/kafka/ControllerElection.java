@@ -15,7 +15,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Verdict;
@@ -23,7 +22,6 @@ import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
-import quorumbook.labs.cluster.config.Timeouts;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
@@ -57,12 +55,6 @@ public final class ControllerElection implements Lab {
     @Override
     public Set<Capability> demands() {
         return Set.of(Capability.KILL);
-    }
-
-    @Override
-    public Floor floor() {
-        return Floor.none()
-                .and("until the session of a killed broker ends", Timeouts.endOfSession(Timeouts.BROKER_IN_ZOOKEEPER));
     }
 
     @Override

@@ -17,12 +17,10 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.config.Timeouts;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Faults;
 import quorumbook.labs.history.Event;
@@ -58,20 +56,6 @@ final class DyingBrokers {
             NO_ANSWER_MILLIS,
             ProducerConfig.MAX_BLOCK_MS_CONFIG,
             NO_ANSWER_MILLIS);
-
-    static final String GIVEN_UP = "until killed brokers are given up";
-
-    /**
-     * When its heartbeats have failed to come, whether it leads or follows: a leader that has nothing to send misses no
-     * follower (Partition.isFollowerOutOfSync compares the ends of their logs first).
-     */
-    static final Duration UNTIL_GIVEN_UP = Timeouts.BROKER_SESSION.minus(Timeouts.BROKER_HEARTBEAT);
-
-    /** The last of the three is not waited for; all of them come back together. */
-    static final Floor FLOOR = Floor.none()
-            .and(GIVEN_UP, UNTIL_GIVEN_UP.multipliedBy(2))
-            .and("in which nobody answers", Duration.ofMillis(NO_ANSWER_MILLIS))
-            .and(Floor.Step.BROKER, Floor.inTurn(NMinusOne.BROKERS));
 
     private final Bench bench;
     private final List<String> topics;

@@ -7,14 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
-import quorumbook.labs.cluster.config.Timeouts;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.program.NotRunnableException;
@@ -34,11 +32,6 @@ final class DyingLeader {
 
     /** In which whoever has waited for a new leader hears from it, and reports something; else there is another round. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(30);
-
-    static final Floor FLOOR = Floor.none()
-            .and("until the followers' last requests are answered", AcksSenders.LAST_FETCH)
-            .and("in which nothing is acknowledged by all", GIVEN_UP)
-            .and("until a killed leader is given up", Timeouts.BROKER_SESSION.minus(Timeouts.BROKER_HEARTBEAT));
 
     private final Bench bench;
     private final Cluster cluster;

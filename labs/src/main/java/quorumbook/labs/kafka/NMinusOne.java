@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.Capability;
@@ -51,14 +50,6 @@ public final class NMinusOne implements Lab {
     @Override
     public Set<Capability> demands() {
         return Set.of(Capability.KILL);
-    }
-
-    @Override
-    public Floor floor() {
-        // Two by hand, one after the other; they come back together.
-        return DyingBrokers.FLOOR
-                .and(DyingBrokers.GIVEN_UP, DyingBrokers.UNTIL_GIVEN_UP.multipliedBy(2))
-                .and(Floor.Step.BROKER, Floor.inTurn(2));
     }
 
     @Override

@@ -15,7 +15,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -59,11 +58,6 @@ public final class CompareAndSet implements Lab {
                 .number("visits", 20, 90)
                 .number("start", 1000, 8999)
                 .done();
-    }
-
-    @Override
-    public Floor floor() {
-        return Race.FLOOR.and(Loss.FLOOR);
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.util.Random;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Patience;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
@@ -45,13 +44,6 @@ final class FollowTrial {
     private static final Duration SESSION = Duration.ofSeconds(10);
 
     private static final int MOST_WRITES = 5;
-
-    /** Each change is written and read; of the two that make a gap both are read. */
-    static final Floor FLOOR = Floor.none()
-            .and("of silence, in which nobody may ask", FollowSilence.SHORTEST)
-            .and(Floor.Step.PROGRAM, 1)
-            .and(Floor.Step.WRITE, 3 + 2 * Followed.GAPS + (1 + MOST_WRITES) / 2 * (Followed.BURSTS - 1))
-            .and(Floor.Step.READ, 2 + 2 * Followed.GAPS + Followed.BURSTS);
 
     private final Bench bench;
     private final String path;

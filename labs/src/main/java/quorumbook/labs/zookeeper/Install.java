@@ -9,12 +9,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.config.Timeouts;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 
@@ -46,15 +44,6 @@ public final class Install implements Lab {
     @Override
     public Given given(long seed) {
         return Plan.draw(seed);
-    }
-
-    /** All three are started, elect, are stopped, and are started again. */
-    @Override
-    public Floor floor() {
-        return Floor.none()
-                .and("until a vote is final", Timeouts.FINAL_VOTE.multipliedBy(2))
-                .and(Floor.Step.SERVER, 2 * Floor.inTurn(Plan.SERVERS.size()))
-                .and(Floor.Step.STOP, 1);
     }
 
     @Override

@@ -10,11 +10,9 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.config.Timeouts;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
@@ -28,12 +26,6 @@ final class KilledClient {
     static final String GONE_MILLIS = "gone-after-millis";
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int CLOSE_MILLIS = 1000;
-
-    /** Two ticks are the least that a server grants; it looks once a tick whose time is over (ExpiryQueue). */
-    static final Floor FLOOR = Floor.none()
-            .and(
-                    "until a session of two ticks ends",
-                    Timeouts.ZOOKEEPER_TICK.multipliedBy(2).plus(Timeouts.ZOOKEEPER_TICK.dividedBy(2)));
 
     private KilledClient() {}
 

@@ -8,7 +8,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -31,11 +30,6 @@ public final class Lock implements Lab {
     @Override
     public ClusterSpec cluster() {
         return Ensemble.standalone();
-    }
-
-    @Override
-    public Floor floor() {
-        return LockStory.FLOOR;
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Patience;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
@@ -36,12 +35,6 @@ final class LockStory implements AutoCloseable {
 
     /** In which a copy that was told that its session is lost goes on with its work, if it does. */
     private static final Duration TEMPTATION = Duration.ofSeconds(3);
-
-    /** Two clients call again, for a lost reply and a lost request; a third has to before it knows that it is cut off. */
-    static final Floor FLOOR = Floor.none()
-            .and(Pause.WORDS, Pause.ON_AVERAGE.multipliedBy(3))
-            .and("in which those that wait ask nothing", AtRest.MOMENT)
-            .and(Floor.Step.PROGRAM, COPIES);
 
     private final String lock;
     private final Bench bench;

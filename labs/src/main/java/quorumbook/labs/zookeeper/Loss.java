@@ -3,7 +3,6 @@ package quorumbook.labs.zookeeper;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Patience;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
@@ -41,13 +40,6 @@ final class Loss {
     private static final int WRITE_LOST = 4;
     private static final int READ_LOST = 5;
     private static final NodeId SERVER = NodeId.zk(1);
-
-    /** A client calls again after each loss. */
-    static final Floor FLOOR = Floor.none()
-            .and(Pause.WORDS, Pause.ON_AVERAGE.multipliedBy(3))
-            .and(Floor.Step.PROGRAM, 1)
-            .and(Floor.Step.READ, INCREMENTS + 2 * Rival.OFTEN)
-            .and(Floor.Step.WRITE, INCREMENTS + 2 * Rival.OFTEN);
 
     private final Bench bench;
     private final Request request;

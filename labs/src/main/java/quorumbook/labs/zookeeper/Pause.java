@@ -10,9 +10,7 @@ import java.time.Duration;
  */
 final class Pause {
     static final Duration AT_LEAST = Duration.ofSeconds(1);
-    static final Duration ON_AVERAGE = Duration.ofMillis(1500);
     static final Duration AT_MOST = Duration.ofSeconds(2);
-    static final String WORDS = "in which clients pause before they call again";
 
     private Pause() {}
 }

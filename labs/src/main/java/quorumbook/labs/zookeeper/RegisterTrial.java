@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
-import quorumbook.labs.Floor;
 import quorumbook.labs.Patience;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.NodeId;
@@ -43,13 +42,6 @@ final class RegisterTrial {
 
     /** Who begins anew so soon after an expiry had the time for it after the first cut too. */
     private static final Duration SOON = Pause.AT_LEAST.plus(LATE);
-
-    static final Floor FLOOR = Floor.none()
-            .and("until a program has nothing more to ask", AtRest.MOMENT)
-            .and("in which a client is cut off", CUT)
-            .and(Pause.WORDS, Pause.ON_AVERAGE.multipliedBy(1 + Registered.EXPIRIES))
-            .and("in which a second registration may come", SETTLE.multipliedBy(1 + Registered.EXPIRIES))
-            .and(Floor.Step.PROGRAM, 1);
 
     /** A znode of the program's, and the session with which it goes. */
     private record Registration(Znode znode, Handshake session) {}

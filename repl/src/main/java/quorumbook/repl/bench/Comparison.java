@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Backend;
@@ -23,13 +24,13 @@ import quorumbook.repl.grade.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** All contests, held one after the other, and the table of what they came to. */
+/** All contests, held one after the other, each with the table of what it came to. */
 public final class Comparison {
     private static final List<String> HEADER = List.of("name", "what", "ours", "the other", "ratio", "goal");
 
     private final List<Contest> contests;
 
-    private Comparison(List<Contest> contests) {
+    Comparison(List<Contest> contests) {
         this.contests = contests;
     }
 
@@ -52,7 +53,7 @@ public final class Comparison {
         }
         for (Lab lab : Catalogue.labs()) {
             contests.add(new Checks(program, book, lab));
-            if (lab.floor().isNone()) {
+            if (Grades.keepsServers(lab)) {
                 contests.add(new Saves(program, book, lab));
             }
         }
@@ -65,7 +66,7 @@ public final class Comparison {
         }
         contests.add(new Mixed(program, book));
         for (Lab lab : Catalogue.labs()) {
-            if (!lab.floor().isNone()) {
+            if (!Grades.keepsServers(lab)) {
                 contests.add(new FaultExercise(program, book, lab));
             }
         }
@@ -83,29 +84,23 @@ public final class Comparison {
     /**
      * Holds the contests with a figure of that name, or of a name that begins so; all if there are no names. {@link
      * #refusal} knows of names that no figure has.
+     *
+     * @param output gets each contest's rows as soon as they are measured, so that an interrupted run loses only one
      */
-    public Page hold(Set<String> names, int runs, Progress progress) throws InterruptedException {
-        Page.Writing page = Page.writing();
-        page.line(Span.faint(machine(runs)));
-        List<List<Span>> rows = new ArrayList<>();
-        List<String> legends = new ArrayList<>();
-        List<String> troubles = new ArrayList<>();
+    public void hold(Set<String> names, int runs, Progress progress, Consumer<Page> output)
+            throws InterruptedException {
+        output.accept(Page.of(Span.faint(machine(runs))));
         for (Contest contest : contests) {
             Match match = new Match(contest, names);
             if (match.isWanted()) {
                 match.hold(runs, progress);
-                rows.addAll(match.rows());
-                match.legend().ifPresent(legends::add);
-                match.trouble().ifPresent(troubles::add);
+                Page.Writing page = Page.writing().gap().table(HEADER, match.rows());
+                match.trouble().ifPresent(trouble -> page.indented(2, Span.bad(trouble)));
+                match.legend().ifPresent(legend -> page.indented(2, Span.faint(legend)));
+                output.accept(page.done());
             }
         }
-        page.gap().table(HEADER, rows).gap();
-        troubles.forEach(trouble -> page.indented(2, Span.bad(trouble)));
-        if (!legends.isEmpty()) {
-            page.line(Span.plain("The other:"));
-        }
-        legends.forEach(legend -> page.indented(4, Span.plain("  " + legend)));
-        return page.line(Span.faint(load())).done();
+        output.accept(Page.writing().gap().line(Span.faint(load())).done());
     }
 
     /** A sentence if one of the names is no figure's; it says which there are. */

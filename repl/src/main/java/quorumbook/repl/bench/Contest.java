@@ -15,6 +15,11 @@ interface Contest extends AutoCloseable {
         return "";
     }
 
+    /** What is printed below its rows, once they are measured. */
+    default String legend() {
+        return opponent().isEmpty() ? "" : "The other: " + opponent();
+    }
+
     /** Why it cannot be held here, and what would help. */
     default Optional<String> hindrance() {
         return Optional.empty();

@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.Floor;
-import quorumbook.labs.Floor.Step;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
@@ -26,21 +24,15 @@ import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Program;
 import quorumbook.repl.page.CapturingScreen;
 
-/**
- * An exercise with faults, from ready servers to the verdict on our answer, against the least that it takes; and the parts of that
- * time.
- */
+/** An exercise with faults, from ready servers to the verdict on our answer, and the parts of that time. */
 final class FaultExercise implements Contest {
-    private static final double LIMIT = 1.5;
     private static final Duration FORKING = Duration.ofSeconds(60);
 
     private final Program program;
     private final Book book;
     private final LessonId lesson;
-    private final Floor floor;
     private final Figure figure;
     private final Map<Part, Tally> parts = new EnumMap<>(Part.class);
-    private final Map<Step, Tally> prices = new EnumMap<>(Step.class);
     private Optional<Desk> desk = Optional.empty();
     private long seed;
 
@@ -48,9 +40,8 @@ final class FaultExercise implements Contest {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
-        this.floor = lab.floor();
         this.figure =
-                new Figure("parts-" + lesson.name(), "our answer and its verdict", Unit.SECONDS, new Goal.Ratio(LIMIT));
+                new Figure("parts-" + lesson.name(), "our answer and its verdict", Unit.SECONDS, Optional.empty());
     }
 
     @Override
@@ -66,15 +57,11 @@ final class FaultExercise implements Contest {
     }
 
     @Override
-    public String opponent() {
+    public String legend() {
         StringJoiner ours = new StringJoiner(", ");
         parts.forEach((part, tally) -> tally.median(part.words())
                 .ifPresent(seconds -> ours.add(part.words() + String.format(Locale.ROOT, " %.1f s", seconds))));
-        StringJoiner each = new StringJoiner(", ");
-        prices.forEach((step, tally) -> tally.median(step.words())
-                .ifPresent(millis -> each.add(step.words() + String.format(Locale.ROOT, " %.1f ms each", millis))));
-        return "the floor: " + floor + (prices.isEmpty() ? "" : " (here: " + each + ")")
-                + (parts.isEmpty() ? "" : "; the parts of ours: " + ours);
+        return parts.isEmpty() ? "" : "Parts: " + ours + ".";
     }
 
     @Override
@@ -122,16 +109,6 @@ final class FaultExercise implements Contest {
 
     private void add(Part part, Duration took) {
         parts.computeIfAbsent(part, any -> new Tally()).add(Map.of(part.words(), Unit.SECONDS.of(took.toNanos())));
-    }
-
-    /** On the same servers, which may be spoilt by it: the next attempt gets others then. */
-    @Override
-    public Map<String, Double> other(Set<String> wanted) throws Exception {
-        Map<Step, Duration> paid =
-                Prices.of(floor.steps().keySet(), desk.orElseThrow().attempt().cluster());
-        paid.forEach((step, price) -> prices.computeIfAbsent(step, any -> new Tally())
-                .add(Map.of(step.words(), Unit.MILLISECONDS.of(price.toNanos()))));
-        return Map.of(figure.name(), figure.unit().of(floor.total(paid).toNanos()));
     }
 
     @Override

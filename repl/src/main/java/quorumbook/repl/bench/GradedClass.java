@@ -16,9 +16,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Course;
 import quorumbook.repl.grade.Examiner;
 import quorumbook.repl.grade.Examining;
 import quorumbook.repl.grade.Grading;
@@ -68,9 +66,9 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                                     Limits.usual().whole()),
                             tries),
                     new Results(book, engine, Clock.systemUTC()),
-                    () -> own.apply(examiner(program, book, jobs.haveSpares())),
+                    () -> own.apply(Examiner.trusting(program, book, jobs)),
                     PATIENCE,
-                    new Unwatched());
+                    Grading.Watcher.NONE);
             long begun = System.nanoTime();
             List<AttemptResult> results = grading.grade(papers, jobs.all(), WorkList.Shapes.of(book, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
@@ -79,15 +77,6 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
         } finally {
             Folders.delete(out);
         }
-    }
-
-    private static Examiner examiner(Program program, Book book, boolean withSpares) {
-        Examiner examiner = Examiner.at(
-                program.station(), book, (station, screen) -> Languages.of(program, station, screen), Limits.usual());
-        if (withSpares) {
-            examiner.lookAhead();
-        }
-        return examiner;
     }
 
     /** So many learners who hand in our answer to one exercise. */
@@ -147,14 +136,5 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
             ledger.keep(paper, tried);
             tries.add(tried);
         }
-    }
-
-    /** Nobody wants to know how far it is. */
-    private record Unwatched() implements Grading.Watcher {
-        @Override
-        public void went(Course course) {}
-
-        @Override
-        public void judged(AttemptResult result) {}
     }
 }

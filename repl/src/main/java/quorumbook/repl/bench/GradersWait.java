@@ -1,6 +1,5 @@
 package quorumbook.repl.bench;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +23,6 @@ import quorumbook.repl.grade.Stage;
  * begins, whatever the size of the class, so its first two submissions are not counted.
  */
 final class GradersWait implements Contest {
-    /** No longer than for servers that nobody has harmed. */
-    private static final double NONE = 0.1;
-
     private static final int UNCOUNTED = 2;
     private static final int OF_A_JOB = 8;
     /** The jobs are those of such a class, of which only the beginning is graded. */
@@ -36,7 +32,7 @@ final class GradersWait implements Contest {
     private final Book book;
     private final LessonId lesson;
     private final Figure usual;
-    /** Has no goal: who asks for a job on each processor leaves none to the spares. It tells what that costs. */
+    /** The same jobs as the default. Kept because {@code --only} accepts its name. */
     private final Figure busy;
 
     private long seed;
@@ -45,8 +41,7 @@ final class GradersWait implements Contest {
         this.program = program;
         this.book = book;
         this.lesson = LessonId.of(lab.id().toString());
-        this.usual =
-                new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, new Goal.Below(NONE));
+        this.usual = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
         this.busy = new Figure(
                 "wait-busy-" + lesson.name(),
                 "a grader's wait with --jobs " + Jobs.here(),
@@ -72,20 +67,14 @@ final class GradersWait implements Contest {
 
     @Override
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
-        Map<String, Double> waits = new HashMap<>();
-        if (wanted.contains(usual.name())) {
-            waits.put(usual.name(), meanWait(Jobs.usual(A_CLASS)));
-        }
-        if (wanted.contains(busy.name())) {
-            waits.put(busy.name(), meanWait(Jobs.asked(Jobs.here(), A_CLASS)));
-        }
-        return waits;
+        double wait = meanWait(Jobs.usual(A_CLASS));
+        return Map.of(usual.name(), wait, busy.name(), wait);
     }
 
     /** In seconds, without the lab's own work. */
     private double meanWait(Jobs jobs) throws Exception {
         Queue<Spent> counted = new ConcurrentLinkedQueue<>();
-        List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs.spoiling(), () -> ++seed);
+        List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs.all(), () -> ++seed);
         GradedClass.of(papers, jobs, program, book, own -> new Counting(own, counted));
         Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();

@@ -46,11 +46,9 @@ final class Grades implements Contest {
                 isQuick ? Optional.of(new Goal.Ratio(1 / 20.0)) : Optional.empty());
     }
 
-    /** Whether no server is harmed, so that all can be used again at once. */
+    /** Whether only a state is judged: no program runs under faults, so the servers can be used again at once. */
     static boolean keepsServers(Lab lab) {
-        return lab.floor().waits().isEmpty()
-                && lab.demands().isEmpty()
-                && lab.cluster().initially() == Initially.RUNNING;
+        return lab.programs() == 0 && lab.demands().isEmpty() && lab.cluster().initially() == Initially.RUNNING;
     }
 
     @Override

@@ -107,8 +107,7 @@ final class Match {
                 met ? Span.good("✓ " + goal.text()) : Span.bad("✗ " + goal.text()));
     }
 
-    /** Whom these rows compare with. */
     Optional<String> legend() {
-        return contest.opponent().isEmpty() ? Optional.empty() : Optional.of(title() + ": " + contest.opponent());
+        return Optional.of(contest.legend()).filter(legend -> !legend.isEmpty());
     }
 }

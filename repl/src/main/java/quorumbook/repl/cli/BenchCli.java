@@ -22,7 +22,11 @@ import quorumbook.repl.terminal.PlainScreen;
         description =
                 "Measure start-up, snippets, servers, checks, faults and resets against how it is done without us.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Takes half an hour or more with all figures. Exits with 0 whatever the figures are."})
+        footer = {
+            "",
+            "Prints each row as soon as it is measured. All figures take half an hour or",
+            "more. Exits with 0 whatever the figures are."
+        })
 final class BenchCli implements Callable<Integer> {
     @Option(
             names = "--only",
@@ -56,7 +60,7 @@ final class BenchCli implements Callable<Integer> {
                 throw Usage.wrong(spec, sentence);
             });
             try {
-                screen.show(comparison.hold(new LinkedHashSet<>(only), runs, screen::busy));
+                comparison.hold(new LinkedHashSet<>(only), runs, screen::busy, screen::show);
             } finally {
                 screen.idle();
             }

@@ -93,8 +93,7 @@ final class GradeCli implements Callable<Integer> {
             names = "--jobs",
             paramLabel = "N",
             description = "Judge so many side by side. Each has spare servers if there is memory for twice as many."
-                    + " Default: what processors and memory allow, with a processor for each spare where every"
-                    + " submission spoils its servers.")
+                    + " Default: one for each processor, as far as memory allows.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(

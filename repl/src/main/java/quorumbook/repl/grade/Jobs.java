@@ -10,9 +10,8 @@ import quorumbook.labs.reset.Reset;
  *
  * @param all at most, whatever their exercises
  * @param haveSpares whether each job has a spare cluster
- * @param spoiling how many of them at most judge an exercise that {@linkplain #spoilsServers spoils its servers}
  */
-public record Jobs(int all, boolean haveSpares, int spoiling) {
+public record Jobs(int all, boolean haveSpares) {
     /** A cluster of the largest shape, the learner's programs, and our share of them. */
     private static final long MEMORY_OF_ONE = 1200L << 20;
 
@@ -23,14 +22,9 @@ public record Jobs(int all, boolean haveSpares, int spoiling) {
         return usual(papers, processors(), fitting());
     }
 
-    /**
-     * Where servers are started anew for each submission, the spare keeps a processor as busy as the job does. Without one of its
-     * own it is late: by up to 3 s in kafka/controller-election, with two jobs on two processors. The price is processors that
-     * idle where nothing else is to be judged.
-     */
+    /** A job for each processor finishes a class soonest, even though the jobs then wait for their spare clusters. */
     static Jobs usual(int papers, int processors, long fitting) {
-        Jobs jobs = asked(oneForEach(processors, fitting), papers, fitting);
-        return jobs.haveSpares ? new Jobs(jobs.all, true, Math.max(1, processors / 2)) : jobs;
+        return asked(oneForEach(processors, fitting), papers, fitting);
     }
 
     /** So many for so many papers, whatever the exercise. */
@@ -40,7 +34,7 @@ public record Jobs(int all, boolean haveSpares, int spoiling) {
 
     /** They have spares if they may have another paper to judge, and the memory holds both clusters. */
     static Jobs asked(int jobs, int papers, long fitting) {
-        return new Jobs(jobs, papers > jobs && 2L * jobs <= fitting, jobs);
+        return new Jobs(jobs, papers > jobs && 2L * jobs <= fitting);
     }
 
     /** Whether every submission on that shape does, and the next one needs servers that run. */

@@ -36,7 +36,7 @@ public final class WorkList {
                 // Two ensembles installed by hand may want the same ports.
                 return new Shape(cluster.toString(), 1);
             }
-            return new Shape(cluster.toString(), Jobs.spoilsServers(cluster) ? jobs.spoiling() : jobs.all());
+            return new Shape(cluster.toString(), jobs.all());
         }
     }
 

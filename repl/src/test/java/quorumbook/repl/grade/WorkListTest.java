@@ -62,31 +62,26 @@ class WorkListTest {
     }
 
     @Test
-    void letsNoMoreSpoilServersAtOnceThanTheJobsAllowAndGivesTheOthersWhatElseWaits() {
-        List<Paper> papers = Stream.concat(
-                        IntStream.range(0, 9).mapToObj(each -> paper("learner-" + each, "kafka/controller-election")),
-                        Stream.of(paper("ana", "zookeeper/tree")))
+    void givesEveryJobASubmissionOfAnExerciseThatNeedsNewServersEachTime() {
+        List<Paper> papers = IntStream.range(0, 9)
+                .mapToObj(each -> paper("learner-" + each, "kafka/controller-election"))
                 .toList();
-        WorkList list = new WorkList(papers, WorkList.Shapes.of(BOOK, new Jobs(4, true, 2)));
+        WorkList list = new WorkList(papers, WorkList.Shapes.of(BOOK, new Jobs(4, true)));
 
         assertThat(IntStream.range(0, 4).mapToObj(list::next).flatMap(Optional::stream))
-                .extracting(paper -> paper.exercise().name())
-                .containsExactly("controller-election", "controller-election", "tree");
-        assertThat(list.next(2)).isEmpty();
-        assertThat(Stream.generate(() -> list.next(0)).takeWhile(Optional::isPresent))
-                .hasSize(7);
+                .hasSize(4);
     }
 
     @ParameterizedTest
     @CsvSource({
         "zookeeper/install, 1",
-        "kafka/controller-election, 2",
+        "kafka/controller-election, 4",
         "zookeeper/first-start, 4",
         "zookeeper/tree, 4",
         "kafka/acks, 4"
     })
-    void holdsJobsBackOnlyFromServersThatAreInstalledByHandOrStartedForEachSubmission(String exercise, int atOnce) {
-        WorkList.Shapes shapes = WorkList.Shapes.of(BOOK, new Jobs(4, true, 2));
+    void holdsJobsBackOnlyFromServersThatAreInstalledByHand(String exercise, int atOnce) {
+        WorkList.Shapes shapes = WorkList.Shapes.of(BOOK, new Jobs(4, true));
 
         assertThat(shapes.of(paper("ana", exercise)).atOnce()).isEqualTo(atOnce);
     }
