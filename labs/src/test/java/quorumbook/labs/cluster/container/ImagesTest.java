@@ -24,11 +24,11 @@ class ImagesTest {
 
     /** One that is missing is enough for servers to run as processes. */
     @Test
-    void areAllNamedInTheReadmeForWhoIsOffline() throws IOException {
-        String readme = Files.readString(Path.of(System.getProperty("quorumbook.home"), "README.md"));
+    void areAllNamedInTheManualForWhoIsOffline() throws IOException {
+        String manual = Files.readString(Path.of(System.getProperty("quorumbook.home"), "docs/runtimes.md"));
 
         assertThat(Images.configured(Map.of(), name -> Optional.empty()).all())
-                .allSatisfy(image -> assertThat(readme).contains("`docker pull " + image + "`"));
+                .allSatisfy(image -> assertThat(manual).contains("`docker pull " + image + "`"));
     }
 
     @Test
