@@ -37,6 +37,7 @@
         <kafka-zk.version>3.9.2</kafka-zk.version>
 
         <testcontainers.version>2.0.5</testcontainers.version>
+        <curator.version>5.9.0</curator.version>
         <jline.version>4.5.0</jline.version>
         <commonmark.version>0.32.0</commonmark.version>
         <snakeyaml.version>3.0.1</snakeyaml.version>
@@ -112,6 +113,11 @@
                         <artifactId>*</artifactId>
                     </exclusion>
                 </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.curator</groupId>
+                <artifactId>curator-recipes</artifactId>
+                <version>${curator.version}</version>
             </dependency>
             <dependency>
                 <groupId>commons-cli</groupId>
@@ -552,10 +558,11 @@
         </profile>
         <profile>
             <!-- mvn -Pstrict clean test-compile: Error Prone on source and tests, NullAway on the source. Every warning fails.
+                 The checks that are off are about style, or have only reported correct code here.
                  The compiler is forked, so that no other build needs its exports. -->
             <id>strict</id>
             <properties>
-                <errorprone>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:SystemConsoleNull:OFF -XepOpt:NullAway:OnlyNullMarked=true</errorprone>
+                <errorprone>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:SystemConsoleNull:OFF -Xep:ShortCircuitBoolean:OFF -Xep:IntLongMath:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:InvalidParam:OFF -Xep:ByteBufferBackingArray:OFF -Xep:UnnecessaryLambda:OFF -XepOpt:NullAway:OnlyNullMarked=true</errorprone>
             </properties>
             <build>
                 <plugins>

@@ -37,6 +37,12 @@
             <artifactId>quorumbook-labs</artifactId>
         </dependency>
         <dependency>
+            <!-- Only for the learner's Java. -->
+            <groupId>org.apache.curator</groupId>
+            <artifactId>curator-recipes</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>commons-cli</groupId>
             <artifactId>commons-cli</artifactId>
         </dependency>

@@ -39,6 +39,29 @@ class LauncherTest {
     }
 
     @Test
+    void leavesOutInheritedOptionsThatClashWithItsOwn() throws Exception {
+        LaunchedProject.program(
+                project.jdk().resolve("bin/java"), "#!/bin/sh\necho \"[$JAVA_TOOL_OPTIONS] [$_JAVA_OPTIONS]\"\n");
+        Map<String, String> inherited = Map.of(
+                "JAVA_TOOL_OPTIONS",
+                "-XX:+UseG1GC -Dhttp.proxyPort=8 -Xms1g",
+                "_JAVA_OPTIONS",
+                "-Xmx256m -Dfile.encoding=GBK");
+
+        assertThat(project.run(inherited, "check").out()).isEqualTo("[-Dhttp.proxyPort=8] []\n");
+    }
+
+    @Test
+    void aJvmThatCannotStartIsNotTakenForAFailedCheck() throws Exception {
+        LaunchedProject.program(project.jdk().resolve("bin/java"), "#!/bin/sh\necho 'Unrecognized option'\nexit 1\n");
+
+        LaunchedProject.Ended ended = project.run(Map.of("_JAVA_OPTIONS", "-nonsense"), "check");
+
+        assertThat(ended.status()).isEqualTo(4);
+        assertThat(ended.err()).contains("Unrecognized option", "Correct or unset: _JAVA_OPTIONS");
+    }
+
+    @Test
     void listsTheJarsInTheOrderOfTheBuild() throws Exception {
         Path app = project.folder().toRealPath().resolve("repl/target/app");
 

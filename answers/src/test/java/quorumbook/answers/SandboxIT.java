@@ -48,8 +48,12 @@ class SandboxIT {
         Map<String, Answer> wrong = new LinkedHashMap<>();
         all.forEach(each -> each.caughtBy().ifPresent(check -> wrong.putIfAbsent(check, each)));
         boolean isFiles = lab.cluster() instanceof HandInstalled;
+        // The answer with Curator needs libraries, and a forward reference, in the sandbox's JRE.
         return Stream.concat(
-                        right.stream().skip(isFiles ? 0 : Math.max(0, right.size() - 1)),
+                        right.stream()
+                                .filter(each -> isFiles
+                                        || each.equals(right.get(right.size() - 1))
+                                        || each.name().contains("curator")),
                         wrong.values().stream().limit(isFiles ? wrong.size() : 1))
                 .toList();
     }

@@ -104,8 +104,9 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * Seals the answer to a question of the lab's; {@code $name} in it stands for a given value. Returns whether it has a form
-     * that can be judged.
+     * Seals the answer to a question of the lab's; {@code $name} in it stands for a given value. Returns false if its form
+     * cannot be judged. Such an answer never replaces a readable one. Otherwise it is noted, so that an unattended submission
+     * fails only the check of that answer, and not the checks that need the moment at which it was given.
      *
      * @throws IllegalArgumentException if the lab asks no such question; the message lists those it asks
      */
@@ -114,10 +115,22 @@ public final class Attempt implements AutoCloseable {
             throw new IllegalArgumentException("This exercise asks no question '" + question + "'; it asks "
                     + String.join(", ", lab.questions().keySet()) + ".");
         }
-        Map<String, String> situation = situation(question);
         String sealed = given().fill(answer).strip();
+        boolean readable = lab.isReadable(given(), question, sealed);
+        if (!readable && lockedIn(question).isPresent()) {
+            return false;
+        }
+        Map<String, String> situation = situation(question);
         bench.note(new Event.Predicted(bench.clock().instant(), question, sealed, situation));
-        return lab.isReadable(given(), question, sealed);
+        return readable;
+    }
+
+    /** The last answer to the question, if it can be judged. */
+    public Optional<String> lockedIn(String question) {
+        return bench.history()
+                .prediction(question)
+                .map(Event.Predicted::answer)
+                .filter(answer -> lab.isReadable(given(), question, answer));
     }
 
     /** What our own client runs into, the learner has not done, unless they have stopped the servers that it asks. */

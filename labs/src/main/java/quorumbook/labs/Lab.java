@@ -3,6 +3,7 @@ package quorumbook.labs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -101,11 +102,15 @@ public interface Lab {
     }
 
     /**
-     * Whether an answer has a form that can be judged, be it right or wrong: the learner is told while it can still be
-     * sealed anew.
+     * Whether an answer has a form that can be judged, be it right or wrong. Any other answer is not locked in.
      */
     default boolean isReadable(Given given, String question, String answer) {
         return true;
+    }
+
+    /** An answer in a readable form, shown to a learner whose own was not. It should not give the right answer away. */
+    default Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.empty();
     }
 
     /**

@@ -5,8 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The order of the lessons; {@code syllabus.yaml} is the only place where it is written. */
-public record Syllabus(List<Track> tracks) {
+/**
+ * The order of the lessons; {@code syllabus.yaml} is the only place where it is written.
+ *
+ * @param javaLevel the release of Java that submissions are graded with
+ */
+public record Syllabus(List<Track> tracks, int javaLevel) {
+    /** That of the sandbox's default image. */
+    static final int USUAL_JAVA_LEVEL = 17;
+
+    public Syllabus(List<Track> tracks) {
+        this(tracks, USUAL_JAVA_LEVEL);
+    }
+
     /** A chapter of lessons that belong together. */
     public record Track(String name, String title, List<LessonId> lessons) {
         public Track {

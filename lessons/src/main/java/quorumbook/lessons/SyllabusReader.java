@@ -15,6 +15,7 @@ final class SyllabusReader {
     private String name = "";
     private String title = "";
     private int nameLine;
+    private int javaLevel = Syllabus.USUAL_JAVA_LEVEL;
 
     private SyllabusReader(Path file) {
         this.file = file;
@@ -27,7 +28,7 @@ final class SyllabusReader {
             reader.line(lines.get(i), i + 1);
         }
         reader.endTrack();
-        return new Syllabus(reader.tracks);
+        return new Syllabus(reader.tracks, reader.javaLevel);
     }
 
     private void line(String raw, int number) {
@@ -35,7 +36,9 @@ final class SyllabusReader {
         if (line.isEmpty() || line.equals("tracks:") || line.equals("lessons:")) {
             return;
         }
-        if (line.startsWith("- name:")) {
+        if (raw.startsWith("java-level:")) {
+            javaLevel = release(value(line), number);
+        } else if (line.startsWith("- name:")) {
             endTrack();
             name = word(value(line), number);
             title = name;
@@ -71,6 +74,14 @@ final class SyllabusReader {
         }
         tracks.add(new Syllabus.Track(name, title, lessons));
         lessons.clear();
+    }
+
+    private int release(String text, int number) {
+        if (!text.matches("\\d\\d") || Integer.parseInt(text) < Syllabus.USUAL_JAVA_LEVEL) {
+            throw broken(
+                    number, "'" + text + "' is no release of Java from 17 on; write, for example, 'java-level: 21'");
+        }
+        return Integer.parseInt(text);
     }
 
     private String word(String text, int number) {

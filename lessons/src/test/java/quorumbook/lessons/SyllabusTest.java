@@ -40,6 +40,13 @@ class SyllabusTest {
     }
 
     @Test
+    void theGradersJavaLevelIs17UnlessTheCourseSaysOtherwise() {
+        assertThat(syllabus(TWO_TRACKS).javaLevel()).isEqualTo(17);
+        assertThat(syllabus("java-level: 21\n" + TWO_TRACKS).javaLevel()).isEqualTo(21);
+        assertThatThrownBy(() -> syllabus("java-level: 8\n" + TWO_TRACKS)).hasMessageContaining("from 17 on");
+    }
+
+    @Test
     void endsAtBothEnds() {
         Syllabus syllabus = syllabus(TWO_TRACKS);
 

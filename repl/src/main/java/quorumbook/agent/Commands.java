@@ -21,6 +21,7 @@ final class Commands {
     // Counted by one thread, read by another.
     private final AtomicInteger number = new AtomicInteger();
     private volatile int stopped;
+    private boolean guardsSockets;
 
     Commands(Typed typed, Runnable onTaskEnded) {
         this.typed = typed;
@@ -123,13 +124,17 @@ final class Commands {
         }
     }
 
-    private static byte[] connect(DataInputStream in) throws IOException {
+    private byte[] connect(DataInputStream in) throws IOException {
         String connectString = Text.read(in);
         String bootstrapServers = Text.read(in);
         Map<String, String> values = new LinkedHashMap<>();
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             values.put(Text.read(in), Text.read(in));
+        }
+        if (!guardsSockets) {
+            guardsSockets = true;
+            UsualAddresses.guardSockets();
         }
         Given.connect(connectString, bootstrapServers, values);
         return Message.of(Answer.DONE, "");

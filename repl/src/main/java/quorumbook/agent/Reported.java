@@ -9,23 +9,25 @@ import java.nio.charset.StandardCharsets;
  * A report on its way.
  *
  * @param number by which its receipt is known
+ * @param overlaps how many of the reports before it had not returned when it was called
  */
-public record Reported(int number, String what, String value) {
+public record Reported(int number, String what, String value, int overlaps) {
     byte[] bytes() {
         byte[] whatBytes = what.getBytes(StandardCharsets.UTF_8);
         byte[] valueBytes = value.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(3 * Integer.BYTES + whatBytes.length + valueBytes.length)
+        return ByteBuffer.allocate(4 * Integer.BYTES + whatBytes.length + valueBytes.length)
                 .putInt(number)
                 .putInt(whatBytes.length)
                 .put(whatBytes)
                 .putInt(valueBytes.length)
                 .put(valueBytes)
+                .putInt(overlaps)
                 .array();
     }
 
     public static Reported read(byte[] payload) throws IOException {
         try (DataInputStream in = Message.open(payload)) {
-            return new Reported(in.readInt(), Text.read(in), Text.read(in));
+            return new Reported(in.readInt(), Text.read(in), Text.read(in), in.readInt());
         }
     }
 

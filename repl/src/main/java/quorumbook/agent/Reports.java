@@ -16,6 +16,7 @@ public final class Reports {
     // One report at a time: guards number, and the order of reports is that of their numbers.
     private static final ReentrantLock TURN = new ReentrantLock(true);
     private static int number;
+    private static volatile int returned;
     private static volatile Optional<Awaited> awaited = Optional.empty();
 
     private record Awaited(int number, CountDownLatch heard) {}
@@ -41,14 +42,17 @@ public final class Reports {
 
     /** Returns once it was taken in; an interrupt is kept for later. */
     public static void report(String what, String value) {
+        int returnedBefore = returned;
         TURN.lock();
         try {
+            int overlaps = number - returnedBefore;
             number++;
             Awaited receipt = new Awaited(number, new CountDownLatch(1));
             awaited = Optional.of(receipt);
-            LEAVING.add(new Reported(number, String.valueOf(what), String.valueOf(value)).bytes());
+            LEAVING.add(new Reported(number, String.valueOf(what), String.valueOf(value), overlaps).bytes());
             await(receipt.heard());
         } finally {
+            returned = number;
             TURN.unlock();
         }
     }

@@ -1,6 +1,10 @@
 package quorumbook.agent;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +23,29 @@ final class SnippetLoader extends ClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         byte @Nullable [] bytes = waiting.remove(name);
+        if (bytes == null && name.equals(SnippetTask.UNRESOLVED)) {
+            bytes = unresolvedReferenceAs(name);
+        }
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
         return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    /** javac cannot compile a class into a package of the JDK, so the name is replaced in the class file's constant pool. */
+    private static byte[] unresolvedReferenceAs(String name) throws ClassNotFoundException {
+        Class<?> type = UnresolvedReference.class;
+        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(type.getSimpleName() + ".class"))) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
+                    .replace(constant(type.getName()), constant(name))
+                    .getBytes(StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
+        }
+    }
+
+    /** Two bytes of length, then the name with slashes (JVMS 4.4.7). */
+    private static String constant(String className) {
+        return "\0" + (char) className.length() + className.replace('.', '/');
     }
 }

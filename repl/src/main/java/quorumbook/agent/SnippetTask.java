@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 /** One snippet: its value, or what it threw. */
 final class SnippetTask extends Task {
     /** By name: the class is in jdk.jshell, which a JRE does not have. */
-    private static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
+    static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
 
     private static final int NUDGES_BETWEEN_STOPS = 10;
 

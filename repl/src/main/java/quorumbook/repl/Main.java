@@ -5,12 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.Quorumbook;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.terminal.PlainScreen;
 
@@ -21,7 +23,19 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        // The JVM would exit with 1 for an uncaught error, and that code means that a check has failed.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> crashed(failure));
         System.exit(run(arguments));
+    }
+
+    private static void crashed(Throwable failure) {
+        try {
+            PlainScreen.ofStandardStreams().stream(
+                    Screen.Stream.ERR, "Quorumbook has crashed: " + failure + ". Please report it.\n");
+            LoggerFactory.getLogger(Main.class).error("crashed", failure);
+        } finally {
+            System.exit(TROUBLE);
+        }
     }
 
     private static int run(String[] arguments) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static quorumbook.labs.Check.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -68,6 +69,11 @@ public final class Acks implements Lab {
         QUESTIONS.forEach((question, acks) -> questions.put(
                 question, "in these rounds, with acks=" + acks + ": can an acknowledged record be lost? yes or no"));
         return questions;
+    }
+
+    @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of("no");
     }
 
     @Override

@@ -27,7 +27,7 @@ final class ByHand {
 
     /** Whether it names brokers by their numbers. */
     static boolean isReadable(String answer) {
-        return words(answer).stream().allMatch(word -> word.matches("[1-" + NMinusOne.BROKERS + "]"));
+        return brokers(answer).stream().allMatch(word -> word.matches("[1-" + NMinusOne.BROKERS + "]"));
     }
 
     static Verdict twoDiedOneByOne(History history) {
@@ -83,7 +83,7 @@ final class ByHand {
     }
 
     private static Optional<Verdict> untrue(Event.Predicted answer, List<String> alive) {
-        return words(answer.answer()).equals(alive)
+        return brokers(answer.answer()).equals(alive)
                 ? Optional.empty()
                 : fail(
                         answer.question() + ": " + answer.answer(),
@@ -132,6 +132,11 @@ final class ByHand {
                         node + " dead by /kill when " + question + " is answered",
                         node + " " + last.getOrDefault(node, "ended by itself"),
                         "/cluster"));
+    }
+
+    /** The numbers in an answer, which may also name a broker as {@code kafka3}. */
+    private static List<String> brokers(String answer) {
+        return words(answer.replaceAll("(?i)(kafka|broker)-?", " "));
     }
 
     private static List<String> words(String text) {

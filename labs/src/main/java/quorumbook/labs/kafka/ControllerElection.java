@@ -6,6 +6,7 @@ import static quorumbook.labs.Check.safety;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -103,6 +104,17 @@ public final class ControllerElection implements Lab {
         questions.put(EPOCH, "By how much is the number in /controller_epoch higher after both?");
         questions.put(NEW_LEADER, "Which broker leads the partition that the killed one led?");
         return questions;
+    }
+
+    @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of(
+                switch (question) {
+                    case RULE -> "highest";
+                    case EPOCH -> "5";
+                    case NEW_LEADER -> "kafka1";
+                    default -> "session";
+                });
     }
 
     @Override

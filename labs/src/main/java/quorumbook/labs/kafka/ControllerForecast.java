@@ -36,7 +36,7 @@ final class ControllerForecast {
     }
 
     private static boolean isNumber(String answer) {
-        return bare(answer).matches("\\d{1,9}");
+        return bare(answer).matches("\\+?\\d{1,9}");
     }
 
     static Verdict rule(String answer) {

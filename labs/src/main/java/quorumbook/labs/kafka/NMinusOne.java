@@ -6,6 +6,7 @@ import static quorumbook.labs.Check.safety;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -70,6 +71,12 @@ public final class NMinusOne implements Lab {
                 ByHand.QUESTIONS.get(0), "One broker was killed. Which ones are in sync, once it has left the ISR?");
         questions.put(ByHand.QUESTIONS.get(1), "A second one was killed. Which ones are in sync now?");
         return questions;
+    }
+
+    @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of(
+                ByHand.QUESTIONS.contains(question) ? "1 2 3" : question.equals(LOST) ? "7" : "no yes no yes");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package quorumbook.labs.kafka;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,7 +143,7 @@ final class TopicJudge {
                     see));
         }
         int chosen = TopicsAndOrder.partition(key, given.number("partitions"));
-        Event.LogEntry first = first(entries);
+        Event.LogEntry first = first(entries, chosen);
         if (first.partition() != chosen) {
             return Optional.of(Verdict.fail(
                     "the first event with key " + key + " where the key puts it among " + given.number("partitions")
@@ -159,11 +160,11 @@ final class TopicJudge {
                         see));
     }
 
-    /** The event that counts 1; failing that, the one with the lowest offset. */
-    static Event.LogEntry first(List<Event.LogEntry> entries) {
+    /** If the value 1 was sent twice, the one in the expected partition counts; another check is about the counting. */
+    private static Event.LogEntry first(List<Event.LogEntry> entries, int expected) {
         return entries.stream()
                 .filter(entry -> entry.value().equals("1"))
-                .findFirst()
+                .min(Comparator.comparing(entry -> entry.partition() != expected))
                 .orElse(entries.get(0));
     }
 

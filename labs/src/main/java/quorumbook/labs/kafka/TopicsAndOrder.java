@@ -93,6 +93,16 @@ public final class TopicsAndOrder implements Lab {
     }
 
     @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of(
+                switch (question) {
+                    case PARTITIONS_BEFORE -> String.join("=0 ", TopicJudge.keys(given)) + "=0";
+                    case ORDER_WITHIN -> "topic";
+                    default -> TopicJudge.keys(given).get(0);
+                });
+    }
+
+    @Override
     public boolean isReadable(Given given, String question, String answer) {
         List<String> keys = TopicJudge.keys(given);
         return switch (question) {

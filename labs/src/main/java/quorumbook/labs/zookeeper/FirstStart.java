@@ -5,6 +5,7 @@ import static quorumbook.labs.Check.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
@@ -51,6 +52,11 @@ public final class FirstStart implements Lab {
         questions.put(after(4), "zk4 has joined them. Who leads?");
         questions.put(after(5), "zk5 has joined them too. Who leads?");
         return questions;
+    }
+
+    @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of("zk1");
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
@@ -53,11 +54,16 @@ final class InstallJudge {
                 .orElseGet(() -> missing(history).orElseGet(() -> {
                     Plan plan = new Plan(history.given());
                     return Plan.SERVERS.stream()
-                            .flatMap(server -> misplaced(history, plan, server).stream())
+                            .flatMap(server -> explained(history, server, misplaced(history, plan, server)))
                             .findFirst()
                             .map(flaw -> InstalledFiles.at(history, flaw))
                             .orElseGet(() -> Verdict.pass("three files, each with its own folders and client port"));
                 }));
+    }
+
+    private static Stream<Verdict> explained(History history, NodeId server, Optional<Verdict> flaw) {
+        String text = InstalledFiles.configuration(history, server).orElse("");
+        return flaw.map(verdict -> FileMistakes.explained(verdict, text)).stream();
     }
 
     private static Optional<Verdict> missing(History history) {
@@ -193,7 +199,8 @@ final class InstallJudge {
         return InstalledFiles.unseen(history).orElseGet(() -> {
             Plan plan = new Plan(history.given());
             return Plan.SERVERS.stream()
-                    .flatMap(server -> InstalledLines.of(history, server).flaw(plan).stream())
+                    .flatMap(server -> explained(
+                            history, server, InstalledLines.of(history, server).flaw(plan)))
                     .findFirst()
                     .map(flaw -> InstalledFiles.at(history, flaw))
                     .orElseGet(() -> Verdict.pass("server.1, server.2 and server.3 in each of the three files"));
@@ -231,7 +238,9 @@ final class InstallJudge {
         if (isRead(line, server.number())) {
             return Optional.empty();
         }
-        return Optional.of(Verdict.fail(expected, "it holds " + Typed.visible(line) + meaning(line, server), place));
+        String why =
+                FileMistakes.encoding(content.get()).map(words -> ": " + words).orElse(meaning(line, server));
+        return Optional.of(Verdict.fail(expected, "it holds " + Typed.visible(line) + why, place));
     }
 
     /** By the files; and where an ensemble was started from them, by what its servers say too. */
@@ -244,7 +253,7 @@ final class InstallJudge {
             table.put("syncLimit", plan.syncLimit());
             return Plan.SERVERS.stream()
                     .flatMap(server -> table.entrySet().stream()
-                            .flatMap(setting -> different(history, plan, server, setting).stream()))
+                            .flatMap(setting -> explained(history, server, different(history, plan, server, setting))))
                     .findFirst()
                     .map(flaw -> InstalledFiles.at(history, flaw))
                     .or(() -> InstallOutcome.otherSettings(history, table))

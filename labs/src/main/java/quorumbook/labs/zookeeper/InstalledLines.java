@@ -1,6 +1,7 @@
 package quorumbook.labs.zookeeper;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,17 +15,29 @@ import quorumbook.labs.history.History;
  *
  * @param file its name, for messages
  * @param lines what stands behind each {@code server.N=}
+ * @param withoutNumber the lines that begin with {@code server.} and have no number after it
  */
-record InstalledLines(String file, Map<Integer, String> lines) {
+record InstalledLines(String file, Map<Integer, String> lines, List<String> withoutNumber) {
     static InstalledLines of(History history, NodeId server) {
         Map<Integer, String> lines = InstallJudge.configuration(history, server)
                 .map(ZooCfg::serverLines)
                 .orElse(Map.of());
-        return new InstalledLines(server + "/zoo.cfg", lines);
+        List<String> withoutNumber = InstallJudge.configuration(history, server).stream()
+                .flatMap(file -> file.written().entrySet().stream())
+                .filter(line -> line.getKey().matches("server\\.(?![-+]?\\p{Nd}+$).*"))
+                .map(line -> line.getKey() + "=" + line.getValue())
+                .toList();
+        return new InstalledLines(server + "/zoo.cfg", lines, withoutNumber);
     }
 
     /** The first thing that is wrong with them, if anything is. */
     Optional<Verdict> flaw(Plan plan) {
+        if (!withoutNumber.isEmpty()) {
+            return Optional.of(Verdict.fail(
+                    "a number after 'server.' in each server line of " + file,
+                    "the line " + withoutNumber.get(0) + ", with which no server starts",
+                    file));
+        }
         if (lines.isEmpty()) {
             return Optional.of(Verdict.fail(
                     "server.1, server.2 and server.3 in " + file,

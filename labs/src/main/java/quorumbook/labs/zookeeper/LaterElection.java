@@ -71,6 +71,11 @@ public final class LaterElection implements Lab {
     }
 
     @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of(question.equals(NEXT_LEADER) ? "zk1" : "epoch");
+    }
+
+    @Override
     public boolean isReadable(Given given, String question, String answer) {
         return question.equals(NEXT_LEADER)
                 ? LeaderAnswer.parse(answer).isPresent()

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -117,6 +118,11 @@ public final class NodeKinds implements Lab {
                 AFTER_PLAIN, "A plain znode was created meanwhile. Which number does the next sequential one get?");
         questions.put(LEFT_AFTER_CLOSE, "Which kinds of the four are left once their session is closed?");
         return questions;
+    }
+
+    @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of(question.equals(LEFT_AFTER_CLOSE) ? "persistent ephemeral-sequential" : "42");
     }
 
     @Override

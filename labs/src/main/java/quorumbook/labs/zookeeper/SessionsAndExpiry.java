@@ -5,6 +5,7 @@ import static quorumbook.labs.Check.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -65,6 +66,11 @@ public final class SessionsAndExpiry implements Lab {
         questions.put(GRANTED, "Which session timeout does the client get, in ms?");
         questions.put(GONE, "The client is killed. After how many ms is its ephemeral znode gone, roughly?");
         return questions;
+    }
+
+    @Override
+    public Optional<String> exampleAnswer(Given given, String question) {
+        return Optional.of("2500");
     }
 
     @Override

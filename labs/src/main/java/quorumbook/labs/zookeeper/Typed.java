@@ -17,9 +17,20 @@ final class Typed {
         for (int at = 0; at < text.length(); at++) {
             boolean end = at < first || at >= last;
             char c = text.charAt(at);
-            shown.append(c == '\n' ? "\\n" : c == '\r' ? "\\r" : c == '\t' ? "\\t" : end && c == ' ' ? "␣" : "" + c);
+            shown.append(end && c == ' ' ? "␣" : visible(c));
         }
         return "[" + shown + "]";
+    }
+
+    private static String visible(char c) {
+        return switch (c) {
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            case '\uFEFF' -> "\\uFEFF";
+            case '\0' -> "\\0";
+            default -> String.valueOf(c);
+        };
     }
 
     /** What went wrong between fingers and server, if the texts differ in nothing else. */

@@ -28,7 +28,9 @@ class ReadableAnswersTest {
         "kafka/acks, acks-0, NO, perhaps",
         "kafka/n-minus-one, writes-min-1, no no no no, yes yes no",
         "kafka/n-minus-one, lost, none, some",
-        "kafka/n-minus-one, in-sync-1, 1 2 3, kafka1 kafka2",
+        "kafka/n-minus-one, in-sync-1, 1 2 3, all of them",
+        "kafka/n-minus-one, in-sync-2, kafka3, kafka4",
+        "kafka/controller-election, epoch-grows-by, +2, -",
     })
     void tellsAnAnswerFromWhatIsNone(String id, String question, String answer, String none) {
         Lab lab = Catalogue.of(LabId.of(id));
@@ -38,6 +40,9 @@ class ReadableAnswersTest {
                 .isTrue();
         assertThat(lab.isReadable(lab.given(1), question, lab.given(1).fill(none)))
                 .isFalse();
+        assertThat(lab.exampleAnswer(lab.given(1), question))
+                .hasValueSatisfying(example -> assertThat(lab.isReadable(lab.given(1), question, example))
+                        .isTrue());
     }
 
     @Test

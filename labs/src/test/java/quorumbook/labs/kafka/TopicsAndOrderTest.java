@@ -56,6 +56,17 @@ class TopicsAndOrderTest {
     }
 
     @Test
+    void aSecondEventThatCountsOneDoesNotFailARightPrediction() {
+        Story story = new Story();
+        story.right();
+        String key = keys.stream().filter(this::moves).findFirst().orElseThrow();
+        story.log.add(0, new Event.LogEntry(TopicsAndOrder.partition(key, after), 99, Optional.of(key), "1"));
+
+        assertThat(TopicJudge.wereForetold(story.seen())).isInstanceOf(Verdict.Pass.class);
+        assertThat(OrderJudge.eventsCountUp(story.seen())).isInstanceOf(Verdict.Fail.class);
+    }
+
+    @Test
     void refusesTheUntouchedLab() {
         Story story = new Story();
         story.partitions = 0;

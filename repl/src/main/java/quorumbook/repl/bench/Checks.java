@@ -8,7 +8,6 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Dialogue;
-import quorumbook.repl.command.Script;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Conversation.Turn;
 import quorumbook.repl.desk.Desk;
@@ -52,7 +51,7 @@ final class Checks implements Contest {
         open.attempt();
         Dialogue dialogue = new Dialogue(open);
         progress.phase("doing the exercise");
-        for (String input : Script.inputs(book.answer(lesson).orElse(""), dialogue)) {
+        for (String input : dialogue.inputs(book.answer(lesson).orElse(""))) {
             dialogue.submit(input);
         }
         for (int run = 0; run < WARM_UPS; run++) {

@@ -17,7 +17,6 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Dialogue;
-import quorumbook.repl.command.Script;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.Languages;
@@ -85,7 +84,7 @@ final class FaultExercise implements Contest {
         Instant from = Instant.now();
         long ready = System.nanoTime();
         Dialogue dialogue = new Dialogue(open);
-        for (String input : Script.inputs(book.answer(lesson).orElseThrow(), dialogue)) {
+        for (String input : dialogue.inputs(book.answer(lesson).orElseThrow())) {
             dialogue.submit(input);
         }
         dialogue.submit("/check");

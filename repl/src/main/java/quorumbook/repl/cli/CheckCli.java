@@ -2,7 +2,6 @@ package quorumbook.repl.cli;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Submission;
 import quorumbook.repl.command.Verdicts;
 import quorumbook.repl.desk.Book;
+import quorumbook.repl.desk.GraderLevel;
 import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
@@ -82,6 +82,8 @@ final class CheckCli implements Callable<Integer> {
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, limit + "\n"));
             screen.show(Verdicts.result(examined.report()));
+            screen.stream(
+                    Screen.Stream.ERR, GraderLevel.warning(book, id, submission).plainText());
             screen.show(Page.of(Span.faint("seed " + drawn)));
             return examined.report().outcome().exitCode();
         }
@@ -90,8 +92,8 @@ final class CheckCli implements Callable<Integer> {
     private String submission() {
         String name = file.map(Path::toString).orElse("standard input");
         try {
-            byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : System.in.readAllBytes();
-            return SavedText.of(bytes);
+            int limit = SavedText.LARGEST_SUBMISSION;
+            return file.isPresent() ? SavedText.read(file.get(), limit) : SavedText.read(System.in, limit);
         } catch (CharacterCodingException e) {
             throw Usage.wrong(spec, "The submission is not text in UTF-8: " + name + ".");
         } catch (NoSuchFileException e) {

@@ -69,6 +69,8 @@ public final class Quorumbook implements Callable<Integer> {
             command.getErr().println(sentence(failure));
             return TROUBLE;
         });
+        // For a failure that neither handler gets; picocli's own code for it is 1.
+        line.setExitCodeExceptionMapper(failure -> TROUBLE);
         return line.execute(arguments);
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.repl.desk.Desk;
+import quorumbook.repl.desk.GraderLevel;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.timeline.Moment;
@@ -33,21 +34,22 @@ final class CheckCommand implements Command {
         boolean pointed =
                 report.judged().stream().anyMatch(each -> !report.evidence(each).isEmpty());
         Page page = pointed ? pointed(desk, report) : Verdicts.page(report);
+        // Empty if an untrusted submission is being graded, or the exercise was solved from elsewhere.
+        Optional<String> solution = desk.languages().areTrusted() ? Submission.ofWork(desk) : Optional.empty();
+        if (solution.isPresent()) {
+            page = page.then(GraderLevel.warning(desk.book(), desk.lesson().id(), solution.get()));
+        }
         if (report.outcome() != Verdict.Outcome.PASS) {
             return Reply.failed(page);
         }
-        keepSolution(desk);
+        solution.ifPresent(text -> keepSolution(desk, text));
         return Reply.done(page);
     }
 
     /** So that it can be handed in when another exercise is open. */
-    private static void keepSolution(Desk desk) {
-        Optional<String> solution = desk.languages().areTrusted() ? Submission.ofWork(desk) : Optional.empty();
-        if (solution.isEmpty()) {
-            return; // a stranger's is being graded, or it was solved from elsewhere
-        }
+    private static void keepSolution(Desk desk, String solution) {
         try {
-            desk.solutions().keep(desk.lesson().id(), solution.get());
+            desk.solutions().keep(desk.lesson().id(), solution);
         } catch (IOException e) {
             desk.screen()
                     .happened(Page.of(Span.warning("Your solution could not be kept (" + Submission.why(e)

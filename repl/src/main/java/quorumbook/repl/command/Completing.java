@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import quorumbook.repl.desk.Conversation.Language;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.Vocabulary;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Suggestion;
 
 /** Ways to go on from the cursor: commands and what they take, given values, and what the three languages know. */
@@ -123,6 +123,9 @@ final class Completing {
         if (begun.startsWith("-")) {
             return beginningWith(options.stream(), begun, word);
         }
+        if (typed.get(typed.size() - 1).equals("--files")) {
+            return partitions(begun, word);
+        }
         if (wantsTopic(typed)) {
             return beginningWith(Topics.of(desk).stream(), begun, word);
         }
@@ -133,6 +136,18 @@ final class Completing {
         return isValue || typed.stream().anyMatch(verbs::contains)
                 ? List.of()
                 : beginningWith(verbs.stream(), begun, word);
+    }
+
+    /** For kafka-dump-log: first a broker, then a topic on it, up to the number of the partition. */
+    private List<Suggestion> partitions(String begun, int word) {
+        Stream<String> names = begun.contains("/")
+                ? Topics.of(desk).stream().map(topic -> begun.substring(0, begun.indexOf('/') + 1) + topic + "-")
+                : Nodes.names(desk).stream()
+                        .filter(node -> node.startsWith("kafka"))
+                        .map(node -> node + "/");
+        return names.filter(each -> each.startsWith(begun))
+                .map(each -> new Suggestion(word, each, false, "", ""))
+                .toList();
     }
 
     private static boolean wantsTopic(List<String> typed) {

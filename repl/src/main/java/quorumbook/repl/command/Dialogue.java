@@ -3,28 +3,31 @@ package quorumbook.repl.command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.desk.Conversation;
 import quorumbook.repl.desk.Desk;
-import quorumbook.repl.desk.Languages;
+import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellLines;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.Suggestion;
-import quorumbook.repl.tools.ShellCommand;
 
 /** Gives each typed line to the command, the tool or the Java that it is meant for. */
 public final class Dialogue implements Conversation {
-    private static final Pattern ZK = Pattern.compile("zk\\s+(?!instanceof\\b)[A-Za-z].*", Pattern.DOTALL);
-    private static final Pattern KAFKA = Pattern.compile("((\\./)?bin/)?kafka-[a-z-]+(\\.sh)?(\\s.*)?", Pattern.DOTALL);
-    private static final Pattern COMMAND = Pattern.compile("/[^/*].*", Pattern.DOTALL);
+    private static final String UNDECODABLE = "That line has bytes that are not text in the terminal's encoding, so it"
+            + " was not run. Set the terminal and LANG to UTF-8.";
 
     private final Desk desk;
+    private final InputReader reader;
     private final Completing completing;
     private final Predicate<Command> allowed;
     private volatile Optional<Thread> busy = Optional.empty();
@@ -37,6 +40,7 @@ public final class Dialogue implements Conversation {
 
     private Dialogue(Desk desk, Predicate<Command> allowed) {
         this.desk = desk;
+        this.reader = new InputReader(desk.languages()::isUnfinished);
         this.completing = new Completing(desk);
         this.allowed = allowed;
     }
@@ -60,28 +64,27 @@ public final class Dialogue implements Conversation {
     }
 
     @Override
-    public Language language(String input) {
-        return languageOf(input);
-    }
-
-    static Language languageOf(String input) {
-        String text = input.strip();
-        if (COMMAND.matcher(text).matches() || text.equals("/")) {
-            return Language.COMMAND;
-        }
-        if (ZK.matcher(text).matches()) {
-            return Language.ZK;
-        }
-        return KAFKA.matcher(text).matches() ? Language.KAFKA : Language.JAVA;
+    public boolean isUnfinished(String text) {
+        return reader.isUnfinished(text);
     }
 
     @Override
-    public boolean isUnfinished(String input) {
-        return switch (language(input)) {
-            case JAVA -> !input.isBlank() && desk.languages().isUnfinished(input);
-            case KAFKA -> ShellCommand.isUnfinished(input);
-            case ZK, COMMAND -> false;
-        };
+    public List<String> inputs(String text) {
+        return reader.inputs(text);
+    }
+
+    @Override
+    public Turn submitAll(String text) {
+        if (text.indexOf('\uFFFD') >= 0) {
+            desk.screen().show(Reply.refused(UNDECODABLE).page());
+            return Turn.FAILED;
+        }
+        List<String> inputs = inputs(text);
+        if (!inputs.equals(List.of(text))) {
+            // The lesson may have offered all of them as one block.
+            desk.taken(text);
+        }
+        return run(inputs);
     }
 
     @Override
@@ -112,51 +115,84 @@ public final class Dialogue implements Conversation {
     }
 
     private Turn answer(String input) throws Exception {
-        Language language = language(input);
-        if (language == Language.COMMAND) {
-            return command(input.substring(1));
-        }
-        Languages languages = desk.languages();
-        if (book(input)) {
-            desk.typed(input);
-        }
-        boolean worked;
-        if (language == Language.JAVA) {
-            if (desk.hasLab()) {
-                desk.attempt();
-            }
-            worked = java(input);
-        } else {
-            desk.attempt();
-            String line = Submission.particular(input, desk.given().values());
-            worked = language == Language.ZK ? languages.zk(line) : kafka(line);
-        }
-        if (desk.hasLab() && language != Language.ZK) {
-            desk.attempt().letBrokersHear();
-        }
+        Language language = Language.of(input);
+        return switch (language) {
+            case COMMAND -> command(input.substring(1));
+            case SHELL -> translated(input);
+            case ZK -> turn(zk(input));
+            case KAFKA -> afterBrokersHaveHeard(kafka(input));
+            case JAVA -> afterBrokersHaveHeard(java(input));
+        };
+    }
+
+    private static Turn turn(boolean worked) {
         return worked ? Turn.DONE : Turn.FAILED;
     }
 
-    private boolean java(String input) {
-        int before = interrupts.get();
-        long begun = System.nanoTime();
-        boolean worked = desk.languages().java(input);
-        if (interrupts.get() != before) {
-            desk.typed().stopped(Duration.ofNanos(System.nanoTime() - begun));
+    private Turn afterBrokersHaveHeard(boolean worked) throws InterruptedException {
+        if (desk.hasLab()) {
+            desk.attempt().letBrokersHear();
         }
-        return worked;
+        return turn(worked);
     }
 
-    private boolean kafka(String line) throws InterruptedException {
+    private Turn translated(String input) throws Exception {
+        ShellLines.Translation translation = ShellLines.of(input);
+        if (translation.equivalent().isEmpty()) {
+            desk.screen().show(Reply.refused(translation.message()).page());
+            return Turn.FAILED;
+        }
+        if (!translation.message().isEmpty()) {
+            desk.screen().show(Page.of(Span.faint(translation.message())));
+        }
+        return answer(translation.equivalent().get());
+    }
+
+    private boolean java(String input) throws InterruptedException {
+        desk.typed(input);
+        int before = interrupts.get();
+        List<OptionalLong> sessions = desk.languages().sessions();
+        if (desk.hasLab()) {
+            // Waiting for the servers does not count towards the time after which the input was stopped.
+            desk.attempt();
+        }
+        long begun = System.nanoTime();
+        Evaluation evaluation = desk.java(input);
+        if (interrupts.get() != before) {
+            desk.typed().stopped(Duration.ofNanos(System.nanoTime() - begun));
+        } else if (evaluation.hadNoEffect() && sessions.equals(desk.languages().sessions())) {
+            // The first mention of zk opens a session even so, and in an election that transaction counts.
+            desk.typed().dropLast();
+        }
+        return evaluation.succeeded();
+    }
+
+    private boolean zk(String input) throws InterruptedException {
+        desk.attempt();
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(desk, text));
+        desk.typed(input);
+        return desk.languages().zk(line);
+    }
+
+    private boolean kafka(String input) throws InterruptedException {
+        desk.attempt();
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(desk, text));
+        Optional<List<String>> lines = desk.languages().input(line);
+        desk.typed(input);
+        if (line.inputFile().isPresent()) {
+            desk.typed().inlineInput(line.command(), lines.orElseThrow());
+        }
         try {
-            return desk.languages().kafka(line);
+            return desk.languages().kafka(line, lines.map(this::withGivenValues));
         } finally {
             desk.typed().toProgram(desk.languages().typedToTool());
         }
     }
 
-    private static boolean book(String input) {
-        return !input.startsWith("//") || input.contains("\n");
+    private List<String> withGivenValues(List<String> lines) {
+        return lines.stream()
+                .map(line -> Submission.particular(line, desk.given().values()))
+                .toList();
     }
 
     private Turn command(String text) throws Exception {
@@ -178,7 +214,7 @@ public final class Dialogue implements Conversation {
         } else {
             desk.taken("/" + text);
         }
-        Reply reply = command.get().run(desk, new Words(new Words(text).rest()));
+        Reply reply = command.get().run(desk, new Words(Variables.expand(desk, new Words(text).rest())));
         if (!reply.page().isEmpty()) {
             desk.screen().show(reply.page());
         }
@@ -189,7 +225,7 @@ public final class Dialogue implements Conversation {
         Turn turn = Turn.DONE;
         Optional<String> next = scripts.next();
         while (next.isPresent() && turn != Turn.LEAVE) {
-            turn = script(next.get());
+            turn = run(inputs(next.get()));
             // Each line of the script was busy for itself, and is over.
             busy = Optional.of(Thread.currentThread());
             next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();
@@ -197,11 +233,11 @@ public final class Dialogue implements Conversation {
         return turn;
     }
 
-    /** Runs each input of a script, up to Ctrl-C; comes to failed if one of them failed. */
-    private Turn script(String text) {
+    /** Runs each input, up to Ctrl-C; comes to failed if one of them failed. */
+    private Turn run(List<String> inputs) {
         int before = interrupts.get();
         Turn turn = Turn.DONE;
-        for (String input : Script.inputs(text, this)) {
+        for (String input : inputs) {
             if (interrupts.get() != before) {
                 desk.screen().show(Page.of(Span.warning("The lines after that were not run.")));
                 return Turn.FAILED;
@@ -225,15 +261,15 @@ public final class Dialogue implements Conversation {
 
     @Override
     public List<Suggestion> complete(String input, int cursor) {
-        return completing.of(input, cursor, language(input));
+        return completing.of(input, cursor, Language.of(input));
     }
 
     @Override
     public Optional<Page> explain(String input, int cursor) {
-        if (language(input) == Language.JAVA) {
+        if (Language.of(input) == Language.JAVA) {
             return desk.vocabulary().explain(input, cursor);
         }
-        if (language(input) == Language.COMMAND) {
+        if (Language.of(input) == Language.COMMAND) {
             return Commands.find(new Words(input.strip().substring(1)).first()).map(HelpCommand::page);
         }
         return Optional.empty();

@@ -4,8 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import quorumbook.repl.desk.Desk;
+import quorumbook.repl.desk.Draft;
+import quorumbook.repl.desk.LessonDefinitions;
+import quorumbook.repl.desk.Typed;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
 
 /** Edits text in a full-screen editor and runs it. */
 final class EditCommand implements Command {
@@ -24,14 +32,38 @@ final class EditCommand implements Command {
         return "write several lines in an editor, then run them";
     }
 
-    private String scratch = "";
-
-    private String before(Desk desk, Words words) throws IOException {
+    private String before(Desk desk, Words words) throws IOException, InterruptedException {
         if (words.isEmpty()) {
-            return scratch.isEmpty() ? String.join("\n", desk.languages().snippets()) : scratch;
+            return draft(desk);
         }
         Path file = words.path();
         return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
+    }
+
+    /** The text of this lesson's last edit, with its comments and layout, and what was defined since. */
+    private static String draft(Desk desk) throws InterruptedException {
+        Draft draft = desk.draft();
+        List<String> newer = desk.definitions().stream()
+                .filter(each -> !draft.definitions().contains(each))
+                .toList();
+        return draft.text() + InputReader.write(newer);
+    }
+
+    /** Leaves out what has run, so that the next edit does not run it again. Definitions and Java with errors stay. */
+    private static void keepDraft(Desk desk, String edited) throws InterruptedException {
+        List<String> definitions = desk.definitions();
+        List<String> accepted = desk.typed().all().stream().map(Typed::text).toList();
+        String text = "\n" + edited.strip() + "\n";
+        for (String each : new InputReader(desk.languages()::isUnfinished).split(edited)) {
+            String input = each.strip();
+            boolean stays = Language.of(input) == Language.JAVA
+                    && (!accepted.contains(input)
+                            || definitions.stream().anyMatch(one -> LessonDefinitions.isWrittenIn(input, one)));
+            if (!stays) {
+                text = text.replaceFirst("\n" + Pattern.quote(each.stripTrailing()) + "[ \t]*\n", "\n");
+            }
+        }
+        desk.keep(new Draft(text.substring(1), definitions));
     }
 
     @Override
@@ -44,8 +76,15 @@ final class EditCommand implements Command {
         }
         if (!words.isEmpty()) {
             Files.writeString(words.path(), text.get(), StandardCharsets.UTF_8);
+            return Reply.run(text.get());
         }
-        scratch = text.get();
-        return Reply.run(text.get());
+        Iterator<String> once = List.of(text.get()).iterator();
+        return Reply.runAll(() -> {
+            if (once.hasNext()) {
+                return Optional.of(once.next());
+            }
+            keepDraft(desk, text.get());
+            return Optional.empty();
+        });
     }
 }

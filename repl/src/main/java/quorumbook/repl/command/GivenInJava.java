@@ -18,7 +18,7 @@ final class GivenInJava {
     private static final String CHARACTER = "'(?:[^'\\\\\n]|\\\\.)*+'";
     private static final String TEXT_BLOCK = "\"\"\"(?:(?!\"\"\")[^\\\\]|\\\\[\\s\\S])*+\"\"\"";
     /** One that is never closed goes to the end: a text must not be searched from each of many beginnings. */
-    static final String COMMENT = "//[^\n]*+|/\\*[\\s\\S]*?(?:\\*/|\\z)";
+    private static final String COMMENT = "//[^\n]*+|/\\*[\\s\\S]*?(?:\\*/|\\z)";
 
     private static final String CASE_LABEL = "\\bcase\\b(?:" + STRING + "|" + CHARACTER + "|[^\"':>])*+[:>]";
     private static final String ANNOTATION = "@[\\w.]+\\s*\\((?:" + STRING + "|" + CHARACTER + "|[^\"')])*+\\)";

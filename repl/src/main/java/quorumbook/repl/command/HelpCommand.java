@@ -1,14 +1,24 @@
 package quorumbook.repl.command;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Lists the commands, or explains one. */
 final class HelpCommand implements Command {
+    /** The tools and the predefined Java. Each has a page among the resources. */
+    static final List<String> TOPICS =
+            List.of("zk", "kafka", "producer", "consumer", "admin", "given", "report", "connectString");
+
     @Override
     public String name() {
         return "help";
@@ -26,7 +36,10 @@ final class HelpCommand implements Command {
 
     @Override
     public List<String> choices(Desk desk, Words before) {
-        return before.isEmpty() ? Commands.all().stream().map(Command::name).toList() : List.of();
+        return before.isEmpty()
+                ? Stream.concat(Commands.all().stream().map(Command::name), TOPICS.stream())
+                        .toList()
+                : List.of();
     }
 
     @Override
@@ -35,9 +48,23 @@ final class HelpCommand implements Command {
             return Reply.done(everything());
         }
         String name = words.first().startsWith("/") ? words.first().substring(1) : words.first();
+        String topic = name.replaceFirst("\\(.*", "")
+                .replaceFirst("^kafka-.*", "kafka")
+                .replace("bootstrapServers", "connectString");
+        if (TOPICS.contains(topic)) {
+            return Reply.done(topic(topic));
+        }
         Optional<Command> command = Commands.find(name);
         return command.map(each -> Reply.done(page(each)))
                 .orElseGet(() -> Reply.refused(Typos.unknown(words.first(), name)));
+    }
+
+    private static Page topic(String name) {
+        try (InputStream text = Objects.requireNonNull(HelpCommand.class.getResourceAsStream("help/" + name + ".md"))) {
+            return Page.markdown(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Page everything() {
@@ -51,6 +78,7 @@ final class HelpCommand implements Command {
                         Span.code("kafka-…"),
                         Span.plain(
                                 " are Kafka's tools, anything else is Java. A unique beginning of a command is enough."))
+                .line(Span.plain("With examples: "), Span.code("/help " + String.join(" | ", TOPICS)))
                 .done();
     }
 

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.Check;
 import quorumbook.labs.Report;
-import quorumbook.labs.Verdict;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -26,20 +26,17 @@ final class HintCommand implements Command {
 
     @Override
     public String about() {
-        return "one hint on what the last /check found, each nearer to the answer";
+        return "one hint on the first failed check, each nearer to the answer";
     }
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
-        desk.lab();
-        Optional<Report> report = desk.latestReport();
-        if (report.isEmpty()) {
-            return Reply.done(Page.of(Span.plain("/check first: the hint is about what it finds.")));
-        }
-        Optional<String> check = report.get().judged().stream()
-                .filter(judged -> judged.verdict() instanceof Verdict.Fail)
-                .map(judged -> judged.check().id())
-                .findFirst();
+        Optional<String> check = desk.latestReport()
+                .map(HintCommand::firstFailed)
+                .orElseGet(() -> desk.lab().checks().stream()
+                        .filter(each -> !each.isSafety())
+                        .map(Check::id)
+                        .findFirst());
         if (check.isEmpty()) {
             return Reply.done(Page.of(Span.good("Nothing failed in the last check. /next goes on.")));
         }
@@ -56,5 +53,9 @@ final class HintCommand implements Command {
                 .line(Span.faint(which))
                 .markdown(ladder.get(rung))
                 .done());
+    }
+
+    private static Optional<String> firstFailed(Report report) {
+        return Verdicts.failed(report).stream().findFirst();
     }
 }

@@ -25,6 +25,7 @@ final class ListCommand implements Command {
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
+        desk.definitions(); // restores those of an earlier start
         List<String> snippets = desk.languages().snippets();
         if (snippets.isEmpty()) {
             return Reply.done(Page.of(Span.faint("No Java typed in this attempt yet.")));

@@ -1,11 +1,9 @@
 package quorumbook.repl.command;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.history.Given;
+import quorumbook.labs.Lab;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -28,6 +26,11 @@ final class PredictCommand implements Command {
     }
 
     @Override
+    public String more() {
+        return "QUESTION is the question's name, or its number in the list that `/predict` alone shows.";
+    }
+
+    @Override
     public List<String> choices(Desk desk, Words before) {
         return before.isEmpty() ? List.copyOf(desk.lab().questions().keySet()) : List.of();
     }
@@ -42,23 +45,38 @@ final class PredictCommand implements Command {
         if (words.rest().isEmpty()) {
             return Reply.failed(questions(desk));
         }
-        String answer = filled(desk, words.rest());
+        String question = question(desk.lab(), words.first());
+        String answer = words.rest();
         Attempt attempt = desk.attempt();
         desk.screen().busy("looking at the servers");
-        boolean readable = attempt.predict(words.first(), answer);
+        if (!attempt.predict(question, answer)) {
+            return Reply.failed(unreadable(desk, question, answer));
+        }
+        return Reply.done(Page.of(
+                Span.good("Sealed: "),
+                Span.code(question),
+                Span.plain(" = "),
+                Span.code(answer),
+                Span.plain(". Now try it.")));
+    }
+
+    /** A number stands for the question at that place in the list. */
+    private static String question(Lab lab, String typed) {
+        List<String> ids = List.copyOf(lab.questions().keySet());
+        int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
+        return number >= 1 && number <= ids.size() ? ids.get(number - 1) : typed;
+    }
+
+    private static Page unreadable(Desk desk, String question, String answer) {
         Page.Writing page = Page.writing()
                 .line(
-                        Span.good("Sealed: "),
-                        Span.code(words.first()),
-                        Span.plain(" = "),
-                        Span.code(answer),
-                        Span.plain(readable ? ". Now try it." : "."));
-        if (!readable) {
-            page.line(
-                    Span.warning("In this form it cannot be judged. Answer again before you try it: "),
-                    Span.plain(Objects.requireNonNull(desk.lab().questions().get(words.first()))));
-        }
-        return Reply.done(page.done());
+                        Span.warning("'" + answer + "' cannot be read as an answer, so it is not locked in. "),
+                        Span.plain(Objects.requireNonNull(desk.lab().questions().get(question))));
+        desk.lab()
+                .exampleAnswer(desk.given(), question)
+                .ifPresent(example -> page.line(
+                        Span.plain("An example of the form: "), Span.code("/predict " + question + " " + example)));
+        return page.done();
     }
 
     /** All questions, each with the answer that holds now. */
@@ -66,25 +84,12 @@ final class PredictCommand implements Command {
         Page.Writing page = Page.writing();
         desk.lab().questions().forEach((id, question) -> {
             String sealed = desk.attemptNow()
-                    .flatMap(attempt -> attempt.history().prediction(id))
-                    .map(answer -> "  Sealed: " + answer.answer())
+                    .flatMap(attempt -> attempt.lockedIn(id))
+                    .map(answer -> "  Sealed: " + answer)
                     .orElse("");
             page.indented(2, Span.code(id), Span.plain("  " + question), Span.good(sealed));
         });
         return page.line(Span.plain("Type the question's name and your answer: "), Span.code(usage()))
                 .done();
-    }
-
-    /** The answer with each {@code $name} replaced by a given value or by a Java variable of the learner's. */
-    private static String filled(Desk desk, String answer) {
-        Map<String, String> values = new HashMap<>();
-        desk.languages().variables().forEach(each -> values.put(each.name(), unquoted(each.value())));
-        values.putAll(desk.given().values());
-        return new Given(desk.given().seed(), values).fill(answer);
-    }
-
-    private static String unquoted(String value) {
-        boolean quoted = value.length() > 1 && value.startsWith("\"") && value.endsWith("\"");
-        return quoted ? value.substring(1, value.length() - 1) : value;
     }
 }

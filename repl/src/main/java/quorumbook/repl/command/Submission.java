@@ -14,11 +14,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.desk.Conversation.Language;
 import quorumbook.repl.desk.Desk;
+import quorumbook.repl.desk.LessonDefinitions;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
 
 /** A submission is what one types; names and values of this attempt are written by their names, so that it fits others. */
 public final class Submission {
@@ -33,12 +36,12 @@ public final class Submission {
     private Submission() {}
 
     /** What was typed in this attempt, and what it rests on, as a file. */
-    static String text(Desk desk) {
+    static String text(Desk desk) throws InterruptedException {
         return text(desk, inputs(desk));
     }
 
     /** The same; empty if there is nothing to hand in. */
-    static Optional<String> ofWork(Desk desk) {
+    static Optional<String> ofWork(Desk desk) throws InterruptedException {
         List<String> inputs = inputs(desk);
         return inputs.isEmpty() ? Optional.empty() : Optional.of(text(desk, inputs));
     }
@@ -46,15 +49,15 @@ public final class Submission {
     private static String text(Desk desk, List<String> inputs) {
         boolean isForOneDraw = desk.hasLab() && desk.lab().isForOneDraw();
         return "// " + desk.lesson().id() + (isForOneDraw ? DRAW + desk.given().seed() : "") + "\n"
-                + String.join("\n", lines(inputs, desk.given().values())) + "\n";
+                + InputReader.write(lines(inputs, desk.given().values()));
     }
 
     /**
      * What was typed in this attempt; where files are judged, Java that writes them, since they may be an editor's. Definitions
-     * outlive an attempt: where Java is wanted, those that still hold from before come first, for whoever judges the submission
-     * has none.
+     * outlive an attempt: where Java is wanted, this lesson's come first, with those of other lessons that they use, for
+     * whoever judges the submission has none.
      */
-    private static List<String> inputs(Desk desk) {
+    private static List<String> inputs(Desk desk) throws InterruptedException {
         Map<String, String> files = desk.attemptNow()
                 .map(attempt -> attempt.lab().files(attempt.bench()))
                 .orElse(Map.of());
@@ -63,13 +66,17 @@ public final class Submission {
         }
         List<String> typed = Waits.between(desk.typed().all());
         boolean wantsJava = desk.hasLab() && desk.lab().programs() > 0
-                || typed.stream().anyMatch(input -> Dialogue.languageOf(input) == Language.JAVA);
+                || typed.stream().anyMatch(input -> Language.of(input) == Language.JAVA);
         if (!wantsJava) {
             return typed;
         }
-        Stream<String> before = desk.languages().definitions().stream()
+        String own = String.join("\n", desk.definitions());
+        String java = typed.stream()
+                .filter(input -> Language.of(input) == Language.JAVA)
+                .collect(Collectors.joining("\n"));
+        Stream<String> before = desk.languages().definitionsUsedBy(own + "\n" + java).stream()
                 .filter(each -> fits(each, desk.given().values()))
-                .filter(each -> typed.stream().noneMatch(input -> input.contains(withoutSemicolon(each))));
+                .filter(each -> typed.stream().noneMatch(input -> LessonDefinitions.isWrittenIn(input, each)));
         return Stream.concat(before, typed.stream()).toList();
     }
 
@@ -78,18 +85,13 @@ public final class Submission {
         return GIVEN.matcher(definition).results().allMatch(asked -> given.containsKey(asked.group(1)));
     }
 
-    /** The compiler may have added it. */
-    private static String withoutSemicolon(String definition) {
-        return definition.endsWith(";") ? definition.substring(0, definition.length() - 1) : definition;
-    }
-
     /**
      * The seed of the attempt in which a submission's questions were answered, if it says so. "9" is right or wrong for the
      * values that the learner saw, whatever other values would make of it. An exercise that asks nothing has no such seed:
      * it may draw its faults from it, which nobody is to choose.
      */
     public static OptionalLong draw(Lab lab, String submission) {
-        Matcher header = HEADER.matcher(Script.withoutMark(submission));
+        Matcher header = HEADER.matcher(InputReader.withoutMark(submission));
         boolean says = lab.isForOneDraw()
                 && header.matches()
                 && header.group(1).equals(lab.id().toString());
@@ -135,10 +137,10 @@ public final class Submission {
                 .forEach(entry -> names.putIfAbsent(entry.getValue(), entry.getKey()));
         GivenInJava java = new GivenInJava(names);
         return typed.stream()
-                .map(input -> switch (Dialogue.languageOf(input)) {
+                .map(input -> switch (Language.of(input)) {
                     case ZK, KAFKA -> general(input, names);
                     case JAVA -> java.general(input);
-                    case COMMAND -> input;
+                    case COMMAND, SHELL -> input;
                 })
                 .toList();
     }

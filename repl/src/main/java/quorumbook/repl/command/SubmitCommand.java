@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Desk;
+import quorumbook.repl.desk.GraderLevel;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -60,6 +61,7 @@ final class SubmitCommand implements Command {
             } catch (IOException e) {
                 return Reply.refused("Cannot write " + file + " (" + Submission.why(e) + "). Name another folder.");
             }
+            page.page(GraderLevel.warning(desk.book(), each.getKey(), each.getValue()));
             Path program = program(folder, each.getKey());
             if (Files.exists(program)) {
                 page.line(Span.warning(program + " is there as well. Hand in one of the two."));
@@ -76,11 +78,12 @@ final class SubmitCommand implements Command {
     }
 
     /** The open exercise first. */
-    private static Map<LessonId, String> submissions(Desk desk, Path folder) {
+    private static Map<LessonId, String> submissions(Desk desk, Path folder) throws InterruptedException {
         Map<LessonId, String> submissions = new LinkedHashMap<>();
         LessonId open = desk.lesson().id();
         // What has passed goes before what was typed since: that may be a line or two of another try.
-        solution(desk, open).or(() -> typed(desk)).ifPresent(text -> submissions.put(open, text));
+        Optional<String> typed = typed(desk);
+        solution(desk, open).or(() -> typed).ifPresent(text -> submissions.put(open, text));
         for (LessonId each : desk.book().syllabus().lessons()) {
             if (!each.equals(open) && !Files.exists(program(folder, each))) {
                 solution(desk, each).ifPresent(text -> submissions.put(each, text));
@@ -100,7 +103,7 @@ final class SubmitCommand implements Command {
         }
     }
 
-    private static Optional<String> typed(Desk desk) {
+    private static Optional<String> typed(Desk desk) throws InterruptedException {
         return desk.hasLab() ? Submission.ofWork(desk) : Optional.empty();
     }
 

@@ -25,6 +25,7 @@ final class VarsCommand implements Command {
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
+        desk.definitions(); // restores those of an earlier start
         Page.Writing page = Page.writing();
         List<List<Span>> given = new ArrayList<>();
         desk.given().values().forEach((name, value) -> given.add(List.of(Span.code("$" + name), Span.plain(value))));

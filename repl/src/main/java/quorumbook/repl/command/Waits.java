@@ -2,8 +2,8 @@ package quorumbook.repl.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import quorumbook.repl.desk.Conversation.Language;
 import quorumbook.repl.desk.Typed;
+import quorumbook.repl.input.Language;
 
 /**
  * Who stops and starts servers at the prompt sees what becomes of it before they go on. A submission is read faster than
@@ -23,7 +23,7 @@ final class Waits {
     }
 
     private static Kind kind(Typed line) {
-        if (Dialogue.languageOf(line.text()) != Language.COMMAND) {
+        if (Language.of(line.text()) != Language.COMMAND) {
             return Kind.MAY_WRITE;
         }
         Command command =

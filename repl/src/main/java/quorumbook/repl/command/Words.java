@@ -2,6 +2,7 @@ package quorumbook.repl.command;
 
 import java.nio.file.Path;
 import java.util.List;
+import quorumbook.repl.file.SavedText;
 
 /**
  * What stands behind a command's name.
@@ -24,9 +25,7 @@ public record Words(String text) {
     /** All of it as the name of a file or folder; quotation marks around it and {@code ~} mean what they do in a shell. */
     Path path() {
         boolean isQuoted = text.length() > 2 && text.startsWith("\"") && text.endsWith("\"");
-        String name = isQuoted ? text.substring(1, text.length() - 1) : text;
-        boolean isAtHome = name.equals("~") || name.startsWith("~/");
-        return isAtHome ? Path.of(System.getProperty("user.home"), name.substring(1)) : Path.of(name);
+        return SavedText.path(isQuoted ? text.substring(1, text.length() - 1) : text);
     }
 
     /** The first word, and everything behind it as typed. */

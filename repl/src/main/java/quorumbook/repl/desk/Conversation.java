@@ -17,10 +17,13 @@ public interface Conversation {
     /** Whether Enter should continue on a new line because the Java typed so far is not complete. */
     boolean isUnfinished(String input);
 
-    /** Which highlighting the input takes. */
-    Language language(String input);
+    /** The text cut into the inputs that {@link #submit} takes. */
+    List<String> inputs(String text);
 
-    /** Does what was typed, showing on the screen that the desk was given; returns when it is done or interrupted. */
+    /** Runs each input of a text that was typed or pasted. */
+    Turn submitAll(String text);
+
+    /** Runs one input, showing on the screen that the desk was given; returns when it is done or interrupted. */
     Turn submit(String input);
 
     /** Stops what {@link #submit} is doing now, from another thread; nothing happens if it does nothing. */
@@ -40,13 +43,5 @@ public interface Conversation {
         DONE,
         FAILED,
         LEAVE
-    }
-
-    /** What an input is written in. */
-    enum Language {
-        COMMAND,
-        ZK,
-        KAFKA,
-        JAVA
     }
 }

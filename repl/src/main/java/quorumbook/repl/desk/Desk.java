@@ -1,6 +1,8 @@
 package quorumbook.repl.desk;
 
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,6 +17,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Observation;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -25,12 +28,15 @@ import quorumbook.repl.page.Span;
  */
 public final class Desk implements AutoCloseable {
     private static final String WELCOME_BACK =
-            "Welcome back. Your names and values are the same; the servers are new and hold nothing of yours.";
+            "Welcome back. Your names, values and Java definitions are kept. The servers are new and empty, so your"
+                    + " predictions and the values that you read from the servers are gone.";
 
     private final Book book;
     private final Screen screen;
     private final Diary diary;
     private final Solutions solutions;
+    private final LessonDefinitions definitions;
+    private final Map<LessonId, Draft> drafts = new HashMap<>();
     private final LongSupplier seeds;
     private final Chronicle chronicle = new Chronicle();
     private final Attempts attempts;
@@ -61,6 +67,7 @@ public final class Desk implements AutoCloseable {
         this.screen = screen;
         this.diary = Diary.of(journal, screen);
         this.solutions = Solutions.in(journal.map(each -> each.beside("solutions")));
+        this.definitions = new LessonDefinitions(journal.map(each -> each.beside("definitions")), languages, screen);
         this.seeds = seeds;
         this.attempts = new Attempts(clusters, screen, chronicle, languages::expect);
         this.languages = languages;
@@ -107,7 +114,7 @@ public final class Desk implements AutoCloseable {
         }
         Standing.Lesson was = standing().lesson(last.get().toString()).orElseThrow();
         Page page = open(last.get(), was.seed(), was.step());
-        boolean begun = hasLab() && was.step() > 0;
+        boolean begun = hasLab() && (was.step() > 0 || definitions.areWaiting(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
     }
 
@@ -200,7 +207,36 @@ public final class Desk implements AutoCloseable {
         lab();
         Attempt ready = attempts.current().orElseThrow().ready(screen);
         languages.connect(ready);
+        definitions.restore(reading.id());
         return ready;
+    }
+
+    /** The Java definitions that were made in the open lesson. Any from an earlier start are defined again first. */
+    public List<String> definitions() throws InterruptedException {
+        if (hasLab() && definitions.areWaiting(reading.id())) {
+            attempt();
+        }
+        definitions.restore(reading.id());
+        return definitions.of(reading.id());
+    }
+
+    public Draft draft() {
+        return drafts.getOrDefault(reading.id(), new Draft("", List.of()));
+    }
+
+    public void keep(Draft draft) {
+        drafts.put(reading.id(), draft);
+    }
+
+    /** Runs Java with the lab's servers, and keeps what it defines. */
+    public Evaluation java(String source) throws InterruptedException {
+        if (hasLab()) {
+            attempt();
+        }
+        definitions.restore(reading.id());
+        Evaluation evaluation = languages.java(source);
+        definitions.update(reading.id(), source);
+        return evaluation;
     }
 
     /** The attempt if it is ready now, without waiting. */

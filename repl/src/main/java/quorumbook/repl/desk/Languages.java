@@ -1,9 +1,11 @@
 package quorumbook.repl.desk;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Trouble;
@@ -16,21 +18,28 @@ import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.Result;
 import quorumbook.repl.engine.Variable;
 import quorumbook.repl.engine.WarmPool;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.jvm.ProcessGround;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.tools.KafkaTools;
+import quorumbook.repl.tools.Pipes;
+import quorumbook.repl.tools.ToolFiles;
 import quorumbook.repl.tools.WarmTools;
 import quorumbook.repl.tools.ZkTool;
 
 /** The three languages of the prompt, connected to the cluster of the attempt: Java, ZooKeeper's shell, Kafka's tools. */
 public final class Languages implements AutoCloseable {
+    private static final AtomicInteger COPY_FOLDERS = new AtomicInteger();
+
     private final Screen screen;
     private final Supplier<LearnerJava> opening;
     private final WarmPool pool;
     private final LearnerPrograms programs;
+    private final Tools tools;
     private final ZkTool zk;
     private final KafkaTools kafka;
     private final Supplier<Optional<String>> unstarted;
@@ -47,14 +56,19 @@ public final class Languages implements AutoCloseable {
         KAFKA
     }
 
+    /**
+     * @param pipes the output of both tools
+     * @param copies where brokers' files are copied to for a tool; empty if the tools cannot read this machine's files
+     */
+    private record Tools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copies) {}
+
     /** @param unstarted why one of the JVMs did not start, if one did not */
     private Languages(
             Screen screen,
             WarmPool pool,
             Supplier<LearnerJava> opening,
             Supplier<Optional<String>> unstarted,
-            ZkTool zk,
-            KafkaTools kafka,
+            Tools tools,
             Optional<Sandbox> sandbox) {
         this.sandbox = sandbox;
         this.screen = screen;
@@ -62,30 +76,34 @@ public final class Languages implements AutoCloseable {
         this.opening = opening;
         this.unstarted = unstarted;
         this.programs = new LearnerPrograms(pool, this::openJava);
-        this.zk = zk;
-        this.kafka = kafka;
+        this.tools = tools;
+        this.zk = tools.zk();
+        this.kafka = tools.kafka();
     }
 
     /** Nothing is started before it is spoken. */
     public static Languages of(Program program, Screen screen) {
-        return of(program.places(), program.warmPool(), program.warmTools(), screen);
+        return of(program, program.warmPool(), program.warmTools(), screen);
     }
 
     /** The same for one of several that work side by side. */
     public static Languages of(Program program, Station station, Screen screen) {
-        return of(program.places(), station.warmPool(), station.warmTools(), screen);
+        return of(program, station.warmPool(), station.warmTools(), screen);
     }
 
-    private static Languages of(Places places, WarmPool pool, WarmTools tools, Screen screen) {
+    private static Languages of(Program program, WarmPool pool, WarmTools tools, Screen screen) {
         ScreenOutput output = new ScreenOutput(screen);
         ProcessGround ground = new ProcessGround();
+        Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
+        KafkaTools kafka = KafkaTools.open(
+                () -> ClassPaths.kafkaTools(program.places().home()), ToolsArchive.ofThisStart(), tools, pipes);
+        Path copies = program.run().folder().resolve("copies-" + COPY_FOLDERS.incrementAndGet());
         return new Languages(
                 screen,
                 pool,
                 () -> LearnerJava.open(LearnerArchive.settings().on(ground), output),
                 ground::trouble,
-                ZkTool.open(output),
-                KafkaTools.open(() -> ClassPaths.kafkaTools(places.home()), ToolsArchive.ofThisStart(), tools, output),
+                new Tools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies)),
                 Optional.empty());
     }
 
@@ -99,13 +117,15 @@ public final class Languages implements AutoCloseable {
     public static Languages sandboxed(Program program, Screen screen) {
         Sandbox sandbox = program.sandbox();
         Output output = sandbox.capped(new ScreenOutput(screen));
+        Pipes pipes = new Pipes(output, new ToolFiles.InMemory());
+        KafkaTools kafka =
+                KafkaTools.open(() -> ClassPaths.kafkaTools(program.places().home()), sandbox.ground(), pipes);
         return new Languages(
                 screen,
                 WarmPool.of(sandbox.settings()),
                 () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
                 sandbox.ground()::trouble,
-                ZkTool.open(output).confined(),
-                KafkaTools.open(() -> ClassPaths.kafkaTools(program.places().home()), sandbox.ground(), output),
+                new Tools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty()),
                 Optional.of(sandbox));
     }
 
@@ -206,16 +226,21 @@ public final class Languages implements AutoCloseable {
         return openJava().completeness(source) == Completeness.INCOMPLETE;
     }
 
-    /** Runs Java; tells whether every snippet succeeded. */
-    public boolean java(String source) {
+    /** Runs Java and shows its results. */
+    public Evaluation java(String source) {
+        Evaluation evaluation = define(source);
+        Page.Writing page = Page.writing();
+        evaluation.results().forEach(result -> show(page, result));
+        sandbox.ifPresent(each -> each.judge(evaluation));
+        screen.show(page.done());
+        return evaluation;
+    }
+
+    /** Runs Java without showing its results. */
+    Evaluation define(String source) {
         speaking = Speaking.JAVA;
         try {
-            Evaluation evaluation = openJava().evaluate(source);
-            Page.Writing page = Page.writing();
-            evaluation.results().forEach(result -> show(page, result));
-            sandbox.ifPresent(each -> each.judge(evaluation));
-            screen.show(page.done());
-            return evaluation.succeeded();
+            return openJava().evaluate(source);
         } finally {
             speaking = Speaking.NONE;
         }
@@ -235,10 +260,10 @@ public final class Languages implements AutoCloseable {
      *
      * @throws Trouble if it did not since no server answered, though all run
      */
-    public boolean zk(String line) throws InterruptedException {
+    public boolean zk(Pipeline line) throws InterruptedException {
         speaking = Speaking.ZK;
         try {
-            int status = zk.run(line.strip().replaceFirst("^zk\\s+", ""));
+            int status = tools.pipes().run(line, () -> zk.run(line.command().replaceFirst("^zk\\s+", "")), () -> {});
             if (status == ZkTool.UNANSWERED
                     && connected
                             .map(Attempt::cluster)
@@ -252,19 +277,39 @@ public final class Languages implements AutoCloseable {
         }
     }
 
-    /** Runs {@code kafka-… …}; tells whether it succeeded. */
-    public boolean kafka(String line) throws InterruptedException {
+    /** The lines that the command line gives its tool, from a file or from itself. */
+    public Optional<List<String>> input(Pipeline line) {
+        return tools.pipes().input(line);
+    }
+
+    /**
+     * Runs {@code kafka-… …}; tells whether it succeeded.
+     *
+     * @param input empty if the learner is to type it
+     */
+    public boolean kafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
+        ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
         speaking = Speaking.KAFKA;
         try {
-            return kafka.run(line.strip()) == 0;
+            return tools.pipes().run(line, () -> kafka.run(command), kafka::outputIsEnough) == 0;
         } finally {
             speaking = Speaking.NONE;
         }
     }
 
-    /** The lines that somebody typed to Kafka's last tool while it ran. */
+    private String withBrokerFiles(String command) {
+        if (!BrokerFiles.areNamedIn(command)) {
+            return command;
+        }
+        Path copies = tools.copies()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("A submission in the sandbox cannot read a broker's files."));
+        return BrokerFiles.copied(command, connected.orElseThrow().cluster(), copies);
+    }
+
+    /** The lines that somebody typed to Kafka's last tool while it ran; given only once. */
     public List<String> typedToTool() {
-        return kafka.typed();
+        return kafka.takeTyped();
     }
 
     /** Stops what is running; tells whether there was anything that stops in its own way. */
@@ -280,7 +325,7 @@ public final class Languages implements AutoCloseable {
     }
 
     /** The ids of the ZooKeeper sessions that the learner has open. */
-    List<OptionalLong> sessions() {
+    public List<OptionalLong> sessions() {
         return List.of(zk.session(), java.map(LearnerJava::zooKeeperSession).orElse(OptionalLong.empty()));
     }
 
@@ -295,6 +340,11 @@ public final class Languages implements AutoCloseable {
     /** The Java that holds from one attempt to the next. */
     public List<String> definitions() {
         return java.map(LearnerJava::definitions).orElse(List.of());
+    }
+
+    /** Those of them that this Java uses, or that a trial of this attempt has called. */
+    public List<String> definitionsUsedBy(String source) {
+        return java.map(open -> open.definitionsUsedBy(source)).orElse(List.of());
     }
 
     public void restartJava() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import quorumbook.repl.tools.ShellCommand;
+import quorumbook.repl.input.ShellCommand;
 
 /**
  * A line of an attempt.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import quorumbook.repl.input.ShellCommand;
 
 /** Everything typed in an attempt, oldest first, with what was typed to the programs that the lines ran. */
 public final class TypedLines {
@@ -16,6 +17,18 @@ public final class TypedLines {
     /** What the last line has run was given that by the learner: whoever runs it again has to give it too. */
     public void toProgram(List<String> input) {
         replaceLast(line -> line.with(input));
+    }
+
+    /** The last line has read a file that the grader will not have, so it becomes this command with those lines. */
+    public void inlineInput(String command, List<String> input) {
+        if (ShellCommand.fits(command, input)) {
+            replaceLast(line -> new Typed(ShellCommand.typed(command, input), line.afterRest()));
+        }
+    }
+
+    /** The last line was refused and had no effect, so it does not belong in a submission. */
+    public void dropLast() {
+        lines.remove(lines.size() - 1);
     }
 
     /** The learner has stopped the Java of the last line, which might have gone on for ever. */

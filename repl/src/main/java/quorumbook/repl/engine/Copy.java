@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import quorumbook.agent.Answer;
 import quorumbook.agent.Message;
 import quorumbook.agent.Op;
+import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.agent.Thrown;
 import quorumbook.labs.await.Cause;
@@ -141,9 +142,9 @@ final class Copy implements Program {
         return simple + thrown.message().map(text -> ": " + text).orElse("");
     }
 
-    private synchronized void reported(String what, String value) {
+    private synchronized void reported(Reported reported) {
         try {
-            sink.accept(new Report(clock.instant(), client, what, value));
+            sink.accept(new Report(clock.instant(), client, reported.what(), reported.value(), reported.overlaps()));
         } catch (RuntimeException e) {
             // Whoever asks for the end hears of it; until then the program must not go on unheard.
             fail("A report of " + client + " was not taken in: " + e.getMessage(), e);

@@ -12,6 +12,13 @@ public record Evaluation(List<Result> results) {
         return results.stream().allMatch(Result::succeeded);
     }
 
+    /** Whether the compiler refused its first snippet, so that nothing ran and nothing was lost. */
+    public boolean hadNoEffect() {
+        return !results.isEmpty()
+                && results.get(0) instanceof Result.Rejected rejected
+                && rejected.lostVariable().isEmpty();
+    }
+
     /** What {@code jshell} would print, line by line. */
     public List<String> shown() {
         return results.stream().flatMap(result -> result.shown().stream()).toList();

@@ -1,6 +1,7 @@
 package quorumbook.repl.engine;
 
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The names in a piece of Java, without what stands in its strings and comments (JLS 3.7, 3.10). */
 record JavaWords(String source) {
@@ -21,7 +22,10 @@ record JavaWords(String source) {
 
     /** Whether one of them is that name. */
     boolean contain(String name) {
-        return source.contains(name)
-                && NO_NAME_OR_NAME.matcher(source).results().anyMatch(found -> name.equals(found.group(1)));
+        return source.contains(name) && names().anyMatch(name::equals);
+    }
+
+    Stream<String> names() {
+        return NO_NAME_OR_NAME.matcher(source).results().flatMap(found -> Stream.ofNullable(found.group(1)));
     }
 }

@@ -3,10 +3,12 @@ package quorumbook.repl.engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -34,6 +36,7 @@ public final class LearnerJava implements AutoCloseable {
     /** Calls that were compiled since the learner's last snippet. */
     private final Map<String, Compiled> compiled = new HashMap<>();
 
+    private final Set<String> calledByTrials = new HashSet<>();
     private boolean closed;
 
     private volatile Optional<Run> current = Optional.empty();
@@ -76,22 +79,7 @@ public final class LearnerJava implements AutoCloseable {
 
     /** Whether the source can be run as it is; does not need the learner's JVM. */
     public Completeness completeness(String source) {
-        return locked(() -> {
-            String rest = source;
-            boolean any = false;
-            while (true) {
-                Shell.Piece piece = session.analyze(rest);
-                if (piece.completeness() == Completeness.EMPTY) {
-                    return any ? Completeness.COMPLETE : Completeness.EMPTY;
-                }
-                if (piece.completeness() != Completeness.COMPLETE
-                        || piece.remaining().isEmpty()) {
-                    return piece.completeness();
-                }
-                any = true;
-                rest = piece.remaining();
-            }
-        });
+        return locked(() -> session.completeness(source));
     }
 
     /** Evaluates each snippet of the source in turn, up to the first that does not succeed. */
@@ -124,6 +112,7 @@ public final class LearnerJava implements AutoCloseable {
         lock.lock();
         try {
             preparation.declare(call);
+            new JavaWords(call).names().forEach(calledByTrials::add);
             Optional<Compiled> known = Optional.ofNullable(compiled.get(call));
             if (known.isPresent()) {
                 return known.get();
@@ -151,6 +140,7 @@ public final class LearnerJava implements AutoCloseable {
         locked(() -> {
             jvm.restart();
             preparation.letGo();
+            calledByTrials.clear();
             return true;
         });
     }
@@ -177,6 +167,11 @@ public final class LearnerJava implements AutoCloseable {
     /** Those that another JVM has to be told first where more of the learner's Java is to mean the same. */
     public List<String> definitions() {
         return locked(session::definitions);
+    }
+
+    /** The definitions that this source uses, and those that a trial has called since the last {@link #restart}. */
+    public List<String> definitionsUsedBy(String source) {
+        return locked(() -> session.definitionsUsedBy(String.join(" ", calledByTrials) + "\n" + source));
     }
 
     /** The id of the session that {@code zk} has; nothing as long as nobody mentioned {@code zk}. */
@@ -242,6 +237,11 @@ public final class LearnerJava implements AutoCloseable {
                 result = Optional.of(cut(snippet, run));
             }
             result.ifPresent(results::add);
+            if (result.filter(each ->
+                            each instanceof Result.Declared || each.source().startsWith("import"))
+                    .isPresent()) {
+                results.addAll(session.retryWaiting());
+            }
             if (result.filter(each -> !each.succeeded()).isPresent()) {
                 break;
             }

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import quorumbook.agent.Answer;
 import quorumbook.agent.Message;
 import quorumbook.agent.Op;
+import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.repl.jvm.ChildJvm;
 import quorumbook.repl.jvm.Ending;
@@ -235,8 +236,8 @@ final class LearnerJvm implements AutoCloseable {
         }
 
         @Override
-        public void report(String what, String value) {
-            output.event(("reported: " + what + " " + value).strip());
+        public void report(Reported reported) {
+            output.event(("reported: " + reported.what() + " " + reported.value()).strip());
         }
 
         @Override

@@ -1,7 +1,8 @@
 package quorumbook.repl.engine;
 
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import quorumbook.agent.Reported;
 import quorumbook.repl.jvm.Ending;
 import quorumbook.repl.jvm.Listener;
 
@@ -11,9 +12,9 @@ final class Overheard implements Listener {
 
     // Guarded by itself.
     private final StringBuilder printed = new StringBuilder();
-    private volatile BiConsumer<String, String> reports = (what, value) -> {};
+    private volatile Consumer<Reported> reports = reported -> {};
 
-    void reportsGoTo(BiConsumer<String, String> listener) {
+    void reportsGoTo(Consumer<Reported> listener) {
         reports = listener;
     }
 
@@ -49,8 +50,8 @@ final class Overheard implements Listener {
     }
 
     @Override
-    public void report(String what, String value) {
-        reports.accept(what, value);
+    public void report(Reported reported) {
+        reports.accept(reported);
     }
 
     @Override

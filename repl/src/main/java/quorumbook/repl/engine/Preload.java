@@ -1,5 +1,6 @@
 package quorumbook.repl.engine;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,17 @@ final class Preload {
         boolean isMentionedIn(String source) {
             return new JavaWords(source).contain(name);
         }
+    }
+
+    /** All that can be declared for that cluster, in an order that compiles. */
+    static List<String> declarations(Connections connections) {
+        List<String> all = new ArrayList<>(IMPORTS);
+        all.addAll(connections.hasZooKeeper() ? ZOOKEEPER_IMPORTS : List.of());
+        all.addAll(connections.hasKafka() ? KAFKA_IMPORTS : List.of());
+        all.addAll(connections.hasKafka() ? KAFKA_METHODS : List.of());
+        variables(connections).forEach(variable -> all.add(variable.declaration()));
+        Stream.of(GIVEN, ADDRESSES, REPORT).forEach(all::addAll);
+        return all;
     }
 
     /** The variables that a cluster of that shape has. */

@@ -29,8 +29,12 @@ public record Problem(String message, boolean isError, int from, int to, int lin
         return new Problem(message, isError, start, end, line, start - lineStart + 1, text);
     }
 
+    Problem withMessage(String other) {
+        return new Problem(other, isError, from, to, line, column, lineText);
+    }
+
     /** What the compiler says first, in one line: {@code "cannot find symbol: method increment(String)"}. */
-    static String inAClause(List<Problem> problems) {
+    public static String inAClause(List<Problem> problems) {
         return problems.stream()
                 .filter(Problem::isError)
                 .findFirst()

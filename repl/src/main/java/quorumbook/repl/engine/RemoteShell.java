@@ -92,6 +92,13 @@ final class RemoteShell implements Shell {
     }
 
     @Override
+    public List<Result> retryWaiting() {
+        return ask(Request.RETRY_WAITING, out -> {})
+                .map(reply -> read(reply, in -> Wire.list(in, Wire::result)))
+                .orElse(List.of());
+    }
+
+    @Override
     public Capture capture(String source) throws NotRunnableException {
         Optional<Compiler.Said> said = said(Request.CAPTURE, written(out -> Text.write(out, source)));
         if (said.isEmpty()) {
@@ -134,6 +141,11 @@ final class RemoteShell implements Shell {
     @Override
     public List<String> definitions() {
         return List.of();
+    }
+
+    @Override
+    public List<String> definitionsUsedBy(String source) {
+        return definitions();
     }
 
     /** Nobody types here. */

@@ -10,6 +10,7 @@ enum Request {
     HAS_PRELOADED,
     DROP,
     EVALUATE,
+    RETRY_WAITING,
     CAPTURE,
     INITIALIZERS,
     UNFINISHED,

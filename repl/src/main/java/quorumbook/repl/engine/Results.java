@@ -87,10 +87,20 @@ final class Results {
     }
 
     private Result declared(DeclarationSnippet snippet, String change, String source) {
-        String name = snippet instanceof MethodSnippet method
+        return new Result.Declared(source, kind(snippet.subKind()), name(snippet), change, unresolved.missing(snippet));
+    }
+
+    /** To the learner it is what any forward reference is. */
+    Result waiting(WaitingDeclarations.Waiting waiting) {
+        DeclarationSnippet snippet = waiting.snippet();
+        return new Result.Declared(
+                snippet.source().strip(), kind(snippet.subKind()), name(snippet), "created", waiting.missing());
+    }
+
+    static String name(DeclarationSnippet snippet) {
+        return snippet instanceof MethodSnippet method
                 ? method.name() + "(" + method.parameterTypes() + ")"
                 : snippet.name();
-        return new Result.Declared(source, kind(snippet.subKind()), name, change, unresolved.missing(snippet));
     }
 
     private static String change(SnippetEvent event, List<SnippetEvent> events) {

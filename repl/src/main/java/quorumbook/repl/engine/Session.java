@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.MethodSnippet;
@@ -29,6 +30,8 @@ final class Session implements Shell {
     private final AgentControl control;
     private final Unresolved unresolved;
     private final Results results;
+    private final WaitingDeclarations waiting;
+    private final MissingLibraries missingLibraries = new MissingLibraries();
     private boolean preloading;
     private int preloaded;
     private int typed;
@@ -46,6 +49,7 @@ final class Session implements Shell {
                 .build();
         this.unresolved = new Unresolved(shell);
         this.results = new Results(shell, unresolved);
+        this.waiting = new WaitingDeclarations(shell);
     }
 
     /** @param classPath what the compiler finds, as one string */
@@ -120,14 +124,86 @@ final class Session implements Shell {
         List<SnippetEvent> events = shell.eval(snippetSource);
         initializers.keep(events, invoked);
         // The other events tell of snippets that changed because of this one.
-        Optional<Result> result = events.stream()
-                .filter(event -> event.causeSnippet() == null)
-                .findFirst()
-                .map(event -> results.of(event, events, whole, offset));
+        Optional<SnippetEvent> own =
+                events.stream().filter(event -> event.causeSnippet() == null).findFirst();
+        Optional<Result> waits =
+                own.flatMap(event -> waiting.update(event.snippet())).map(results::waiting);
+        Optional<Result> result = waits.or(() -> own.map(event -> results.of(event, events, whole, offset)));
         if (result.filter(Result.Rejected.class::isInstance).isPresent()) {
             Results.overwritten(events).forEach(this::declareAgain);
         }
-        return result;
+        return result.map(missingLibraries::explain).map(this::withUnusableDeclarationNamed);
+    }
+
+    /** For a class that the learner has just declared, javac would say "cannot find symbol". */
+    private Result withUnusableDeclarationNamed(Result result) {
+        if (!(result instanceof Result.Rejected rejected)) {
+            return result;
+        }
+        List<Problem> problems = rejected.problems().stream()
+                .map(problem -> problem.message().startsWith("cannot find symbol")
+                        ? unusable(problem.message()).map(problem::withMessage).orElse(problem)
+                        : problem)
+                .toList();
+        return new Result.Rejected(rejected.source(), problems, rejected.lostVariable());
+    }
+
+    /** The first declaration that the text names and that cannot be used yet, in words. */
+    private Optional<String> unusable(String text) {
+        JavaWords words = new JavaWords(text);
+        Stream<String> undefined = shell.types()
+                .filter(each -> shell.status(each) == Status.RECOVERABLE_NOT_DEFINED && words.contain(each.name()))
+                .map(unresolved::inWords);
+        Stream<String> waits = waiting.all().stream()
+                .filter(each -> words.contain(each.snippet().name()))
+                .map(each -> Unresolved.inWords(each.snippet(), each.missing()));
+        return Stream.concat(waits, undefined).findFirst();
+    }
+
+    @Override
+    public List<Result> retryWaiting() {
+        List<Result> errors = new ArrayList<>();
+        retryUntilNoneIsAccepted(errors);
+        if (waiting.formACycle()) {
+            List<String> blocked = waiting.blockedTypes().stream()
+                    .map(each -> each.snippet().source())
+                    .toList();
+            waiting.snippets().forEach(each -> shell.eval(Placeholder.of(each.source())));
+            blocked.forEach(each -> shell.eval(Placeholder.withoutBodies(each)));
+            retryUntilNoneIsAccepted(errors);
+            blocked.forEach(each -> evaluate(each, each, 0)
+                    .filter(result -> !result.succeeded())
+                    .ifPresent(errors::add));
+        }
+        return errors;
+    }
+
+    private void retryUntilNoneIsAccepted(List<Result> errors) {
+        int before = Integer.MAX_VALUE;
+        while (waiting.all().size() < before) {
+            before = waiting.all().size();
+            for (DeclarationSnippet each : waiting.snippets().toList()) {
+                evaluate(each.source(), each.source(), 0)
+                        .filter(result -> !result.succeeded())
+                        .ifPresent(errors::add);
+            }
+        }
+    }
+
+    /** What the compiler says of each declaration that still lacks something. */
+    List<Problem> unresolvedProblems() {
+        return ownSnippets()
+                .filter(each -> shell.status(each) != Status.VALID)
+                .flatMap(each -> results.problems(each, each.source(), 0).stream())
+                .toList();
+    }
+
+    /** The learner's snippets that still hold, and those that wait. */
+    private Stream<Snippet> ownSnippets() {
+        return Stream.concat(
+                shell.snippets()
+                        .filter(each -> !isPreloaded(each) && shell.status(each).isActive()),
+                waiting.snippets());
     }
 
     /** JShell drops a definition for the next one even if the compiler does not take that. */
@@ -148,7 +224,8 @@ final class Session implements Shell {
         try {
             for (SnippetEvent event : shell.eval(source)) {
                 if (event.status() == Status.REJECTED) {
-                    throw new NotRunnableException(Problem.inAClause(results.problems(event.snippet(), source, 0)));
+                    String error = Problem.inAClause(results.problems(event.snippet(), source, 0));
+                    throw new NotRunnableException(unusable(error).orElse(error));
                 }
                 if (event.causeSnippet() == null && event.snippet() instanceof VarSnippet temporary) {
                     shell.drop(temporary);
@@ -197,24 +274,34 @@ final class Session implements Shell {
 
     @Override
     public List<String> snippets() {
-        return shell.snippets()
-                .filter(each -> !isPreloaded(each) && shell.status(each).isActive())
-                .map(each -> each.source().strip())
-                .toList();
+        return ownSnippets().map(each -> each.source().strip()).toList();
+    }
+
+    @Override
+    public List<String> definitions() {
+        return sources(definitionSnippets());
+    }
+
+    @Override
+    public List<String> definitionsUsedBy(String source) {
+        return sources(Definitions.usedBy(source, definitionSnippets()));
     }
 
     /** Variables last: what they are made of may have been defined anew since. */
-    @Override
-    public List<String> definitions() {
+    private List<PersistentSnippet> definitionSnippets() {
         List<String> methods = actingMethods();
-        return shell.snippets()
-                .filter(each -> !isPreloaded(each) && shell.status(each).isActive())
+        return ownSnippets()
                 .filter(each -> each instanceof PersistentSnippet
                         && each.subKind() != SubKind.TEMP_VAR_EXPRESSION_SUBKIND
                         && (!(each instanceof VarSnippet) || Initializers.isHarmless(each.source(), methods)))
+                .map(PersistentSnippet.class::cast)
                 .sorted(Comparator.comparing(VarSnippet.class::isInstance))
-                .map(each -> each.source().strip())
                 .toList();
+    }
+
+    /** The variables of {@code int a, b;} share one source. */
+    private static List<String> sources(List<PersistentSnippet> snippets) {
+        return snippets.stream().map(each -> each.source().strip()).distinct().toList();
     }
 
     @Override

@@ -78,13 +78,12 @@ public record Settings(
     }
 
     Launch launch() {
-        // Client libraries log to standard error; what matters of it reaches the learner as an event or an exception.
         return new Launch(
                 javaHome,
                 classPath,
                 heapMegabytes,
                 archive,
-                List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-Dslf4j.internal.verbosity=ERROR"),
+                List.of("-Dslf4j.provider=quorumbook.agent.LearnerLogging", "-Dslf4j.internal.verbosity=ERROR"),
                 ground);
     }
 }

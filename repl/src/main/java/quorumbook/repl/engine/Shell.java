@@ -17,6 +17,24 @@ interface Shell extends AutoCloseable {
      */
     record Piece(Completeness completeness, Optional<String> snippet, String remaining) {}
 
+    /** Whether the last snippet of the source is complete. */
+    default Completeness completeness(String source) {
+        String rest = source;
+        boolean any = false;
+        while (true) {
+            Piece piece = analyze(rest);
+            if (piece.completeness() == Completeness.EMPTY) {
+                return any ? Completeness.COMPLETE : Completeness.EMPTY;
+            }
+            if (piece.completeness() != Completeness.COMPLETE
+                    || piece.remaining().isEmpty()) {
+                return piece.completeness();
+            }
+            any = true;
+            rest = piece.remaining();
+        }
+    }
+
     /** Takes part of what is there before anything is typed; empty if it was taken. */
     Optional<Result> preload(String source);
 
@@ -37,6 +55,13 @@ interface Shell extends AutoCloseable {
     Optional<Result> evaluate(String snippetSource, String whole, int offset);
 
     /**
+     * Compiles again the declarations that wait for a later one.
+     *
+     * @return those that now turn out to have an error of their own
+     */
+    List<Result> retryWaiting();
+
+    /**
      * Compiles one snippet and runs nothing; afterwards the session is as it was before.
      *
      * @throws NotRunnableException if the compiler does not take it
@@ -55,6 +80,9 @@ interface Shell extends AutoCloseable {
 
     /** Those of them that define something, and make no more of it when they are typed again elsewhere. */
     List<String> definitions();
+
+    /** Those definitions that the source uses, directly or through others. */
+    List<String> definitionsUsedBy(String source);
 
     List<Completion> complete(String source, int cursor);
 

@@ -11,6 +11,10 @@ record Unresolved(JShell shell) {
     }
 
     String inWords(DeclarationSnippet snippet) {
-        return snippet.name() + " cannot be used until " + String.join(", and ", missing(snippet)) + " is declared";
+        return inWords(snippet, missing(snippet));
+    }
+
+    static String inWords(DeclarationSnippet snippet, List<String> missing) {
+        return snippet.name() + " cannot be used until " + String.join(", and ", missing) + " is declared";
     }
 }

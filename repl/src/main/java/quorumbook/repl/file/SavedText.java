@@ -1,6 +1,7 @@
 package quorumbook.repl.file;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -10,6 +11,9 @@ import java.nio.file.Path;
 
 /** Text as people save it: in UTF-8, or in UTF-16 behind the mark that says so, as Windows PowerShell writes what is piped. */
 public final class SavedText {
+    /** The size limit of a submission, in bytes. A long answer has 10 KiB. */
+    public static final int LARGEST_SUBMISSION = 256 * 1024;
+
     private static final int FEWEST = 2;
 
     private SavedText() {}
@@ -22,6 +26,28 @@ public final class SavedText {
     /** @throws CharacterCodingException if it is neither */
     public static String read(Path file) throws IOException {
         return of(Files.readAllBytes(file));
+    }
+
+    /** @throws IOException also if the file is larger than that, or never ends */
+    public static String read(Path file, int maxBytes) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, maxBytes);
+        }
+    }
+
+    /** Reads one byte more than allowed at most. */
+    public static String read(InputStream in, int maxBytes) throws IOException {
+        byte[] bytes = in.readNBytes(maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw new IOException("it is larger than the limit of " + maxBytes / 1024 + " KiB");
+        }
+        return of(bytes);
+    }
+
+    /** The file that a person means by that name: {@code ~} is their home folder. */
+    public static Path path(String name) {
+        boolean isAtHome = name.equals("~") || name.startsWith("~/");
+        return isAtHome ? Path.of(System.getProperty("user.home"), name.substring(1)) : Path.of(name);
     }
 
     /** What the text says of itself: UTF-16 if it begins with its mark, else UTF-8. */

@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import quorumbook.labs.Patience;
-import quorumbook.repl.command.Script;
 import quorumbook.repl.desk.Conversation;
 import quorumbook.repl.desk.Conversation.Turn;
 import quorumbook.repl.desk.Typed;
@@ -58,7 +57,7 @@ final class Sitting {
                         + limits.whole().toSeconds() + " s)"));
         try {
             int number = 0;
-            for (String input : Script.inputs(submission, conversation)) {
+            for (String input : conversation.inputs(submission)) {
                 if (!begin(++number)) {
                     return;
                 }

@@ -8,8 +8,7 @@ import quorumbook.repl.file.SavedText;
 
 /** Bytes of a submission as text, as {@link SavedText} takes it: line ends of one kind, nothing that a terminal would obey. */
 final class SubmittedText {
-    /** A long answer has 10 KiB. */
-    static final int LARGEST = 256 * 1024;
+    static final int LARGEST = SavedText.LARGEST_SUBMISSION;
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 

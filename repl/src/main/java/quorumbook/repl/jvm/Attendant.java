@@ -66,7 +66,7 @@ final class Attendant {
     private void passOn(byte[] payload) {
         try {
             Reported reported = Reported.read(payload);
-            listener.report(reported.what(), reported.value());
+            listener.report(reported);
             frames.write(Channel.HEARD, reported.receipt());
         } catch (IOException e) {
             // Nobody waits for it any more, or it was none of our agent's.

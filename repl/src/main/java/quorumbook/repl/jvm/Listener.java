@@ -1,6 +1,7 @@
 package quorumbook.repl.jvm;
 
 import java.util.Optional;
+import quorumbook.agent.Reported;
 
 /** Hears what a JVM says by itself. Called on threads of the JVM's connection; must not wait for the JVM. */
 public interface Listener {
@@ -14,7 +15,7 @@ public interface Listener {
     void event(String sentence);
 
     /** The learner's code reports something and waits until this returns; called on a thread that may wait. */
-    void report(String what, String value);
+    void report(Reported reported);
 
     /** The JVM is gone and nobody was waiting for an answer of it. */
     void ended(Ending ending);

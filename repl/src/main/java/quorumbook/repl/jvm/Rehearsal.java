@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.agent.Agent;
+import quorumbook.agent.Reported;
 
 /** Makes a class-data archive by running a JVM through commands like those to come, which then start in half the time. */
 public final class Rehearsal {
@@ -65,7 +66,7 @@ public final class Rehearsal {
         public void event(String sentence) {}
 
         @Override
-        public void report(String what, String value) {}
+        public void report(Reported reported) {}
 
         @Override
         public void ended(Ending ending) {}

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +41,7 @@ import quorumbook.repl.prove.SourceUnits.Unit;
  */
 final class TrialCode {
     /** The methods of {@code Lab} that have no effect on a history. */
-    private static final Set<String> NOT_TRIAL = Set.of("checks", "isReadable", "floor");
+    private static final Set<String> NOT_TRIAL = Set.of("checks", "isReadable", "exampleAnswer", "floor");
 
     private final Map<String, Node> nodes = new HashMap<>();
 
@@ -80,7 +79,7 @@ final class TrialCode {
     }
 
     private void index(List<Unit> units, Trees trees) {
-        Map<Tree, Element> declared = new IdentityHashMap<>();
+        Map<Tree, Element> declared = new HashMap<>();
         for (Unit unit : units) {
             Element element = trees.getElement(unit.path());
             if (element != null) {

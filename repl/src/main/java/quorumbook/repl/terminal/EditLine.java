@@ -15,6 +15,7 @@ import org.jline.reader.Reference;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import quorumbook.repl.desk.Conversation;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Suggestion;
@@ -193,7 +194,7 @@ final class EditLine extends ScreenLine {
             if (buffer.isEmpty()) {
                 return offered.isEmpty() ? AttributedString.EMPTY : faint(offered + look.words(" ⏎"));
             }
-            Lexer lexer = conversation.language(buffer) == Conversation.Language.JAVA ? Lexer.JAVA : Lexer.COMMAND;
+            Lexer lexer = Language.of(buffer) == Language.JAVA ? Lexer.JAVA : Lexer.COMMAND;
             AttributedString coloured = AttributedString.fromAnsi(new Row(lexer.runs(buffer)).painted(look.colours()));
             // A tab or a control character that was typed would be read as something else.
             return coloured.toString().equals(buffer) ? coloured : new AttributedString(buffer);

@@ -118,7 +118,7 @@ public final class InteractivePrompt {
 
     private Turn submit(String input) {
         try {
-            return screen.working(conversation::interrupt, () -> conversation.submit(input));
+            return screen.working(conversation::interrupt, () -> conversation.submitAll(input));
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(InteractivePrompt.class).debug("a turn failed", e);
             screen.show(Page.of(

@@ -174,7 +174,14 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     <T extends Typing & TypedInput> String typed(T line, String prompt) {
         outlet.freshLine();
         line.typeAhead(keys.takeTyped());
-        return ticking.during(line, () -> line.read(prompt));
+        try {
+            return ticking.during(line, () -> line.read(prompt));
+        } finally {
+            // The next line may be read by another editor, such as the one for a tool's input.
+            if (line instanceof ScreenLine editor) {
+                keys.putBack(editor.takeUnread());
+            }
+        }
     }
 
     /** Does long work while Ctrl-C interrupts it and other keys are kept for the next prompt. */

@@ -106,6 +106,13 @@ final class Keys {
         typed.addFirst(key);
     }
 
+    /** The same for several keys, in their order. */
+    void putBack(String keys) {
+        for (int at = keys.length() - 1; at >= 0; at--) {
+            putBack(keys.charAt(at));
+        }
+    }
+
     private void pump(CountDownLatch stop, Runnable onInterrupt) {
         NonBlockingReader reader = terminal.reader();
         try {

@@ -11,6 +11,7 @@ import quorumbook.repl.terminal.look.Columns;
 /** JLine's editor for one line, sharing the window with a bottom line that ticks. */
 class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     static final String CONTINUED = "  ...> ";
+    private static final char END_OF_QUEUE = '\uFFFF';
 
     private final BottomLine bottom;
     private final Runnable onResize;
@@ -32,6 +33,17 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         if (!keys.isEmpty()) {
             runMacro(keys);
         }
+    }
+
+    /** The keys of {@link #typeAhead} that no line has used; forgotten here. */
+    String takeUnread() {
+        StringBuilder unread = new StringBuilder();
+        // JLine does not say where its queue ends, and reading beyond it would take keys from the terminal.
+        runMacro(Character.toString(END_OF_QUEUE));
+        for (int key = readCharacter(); key != END_OF_QUEUE; key = readCharacter()) {
+            unread.appendCodePoint(key);
+        }
+        return unread.toString();
     }
 
     @Override

@@ -26,28 +26,34 @@ public final class ScriptedRun {
 
     public static int run(Conversation conversation, BufferedReader script, OnFailure onFailure) {
         int status = 0;
-        StringBuilder input = new StringBuilder();
-        try {
-            for (String line = script.readLine(); line != null; line = script.readLine()) {
-                input.append(input.isEmpty() ? "" : "\n").append(line);
-                if (input.toString().isBlank() || conversation.isUnfinished(input.toString())) {
-                    continue;
-                }
-                Turn turn = conversation.submit(input.toString());
-                input.setLength(0);
-                if (turn == Turn.LEAVE) {
-                    return status;
-                }
+        for (String text = read(conversation, script); !text.isEmpty(); text = read(conversation, script)) {
+            for (String input : conversation.inputs(text)) {
+                Turn turn = conversation.submit(input);
                 status = turn == Turn.FAILED ? FAILED : status;
-                if (turn == Turn.FAILED && onFailure == OnFailure.STOP) {
+                if (turn == Turn.LEAVE || (turn == Turn.FAILED && onFailure == OnFailure.STOP)) {
                     return status;
                 }
             }
+        }
+        return status;
+    }
+
+    /**
+     * All lines that are there now, so that a piped file is read as a file is. It waits for more only if the last input
+     * is not complete: the writer may be waiting for the answer. Empty at the end of the script.
+     */
+    private static String read(Conversation conversation, BufferedReader script) {
+        StringBuilder text = new StringBuilder();
+        try {
+            for (String line = script.readLine(); line != null; line = script.readLine()) {
+                text.append(line).append('\n');
+                if (!script.ready() && !conversation.isUnfinished(text.substring(0, text.length() - 1))) {
+                    break;
+                }
+            }
+            return text.toString();
         } catch (IOException e) {
             throw new UncheckedIOException("the script on standard input cannot be read any further", e);
         }
-        // An input that the script breaks off in is still judged: the desk says what is missing.
-        boolean brokenOff = !input.toString().isBlank();
-        return brokenOff && conversation.submit(input.toString()) == Turn.FAILED ? FAILED : status;
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.repl.terminal;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -69,7 +70,7 @@ final class Terminals {
 
     /** What JLine's builder comes to on a POSIX system, without its search. */
     private static Terminal opened(TerminalProvider provider, String type) throws IOException {
-        Charset encoding = Charset.defaultCharset();
+        Charset encoding = encoding(System.getProperty("native.encoding", ""));
         return provider.sysTerminal(
                 "quorumbook",
                 type,
@@ -81,6 +82,16 @@ final class Terminals {
                 Terminal.SignalHandler.SIG_DFL,
                 false,
                 SystemStream.Output);
+    }
+
+    /** That of the locale. ASCII usually means that no locale is set, and then the terminal most likely uses UTF-8. */
+    static Charset encoding(String ofTheLocale) {
+        try {
+            Charset encoding = Charset.forName(ofTheLocale);
+            return encoding.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : encoding;
+        } catch (IllegalArgumentException e) {
+            return StandardCharsets.UTF_8;
+        }
     }
 
     /** The quick one; where its library cannot be unpacked and run, the one that asks stty. */

@@ -30,7 +30,6 @@ final class Confinement {
             "quit",
             "redo",
             "removewatches",
-            "rmr",
             "set",
             "setAcl",
             "setquota",

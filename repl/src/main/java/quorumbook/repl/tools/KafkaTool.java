@@ -2,9 +2,9 @@ package quorumbook.repl.tools;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  */
 record KafkaTool(String name, String mainClass, String address) {
     private static final String BROKERS = "--bootstrap-server";
-    private static final String EXAMPLE = "localhost:9092";
     private static final String TOOLS = "org.apache.kafka.tools.";
 
     /** All that are offered, sorted by name. The main classes are those of the scripts of Kafka 4.3. */
@@ -55,7 +54,7 @@ record KafkaTool(String name, String mainClass, String address) {
 
     /** By its name, also as it is called in the folder of the download: {@code bin/kafka-topics.sh}. */
     static Optional<KafkaTool> named(String name) {
-        String plain = name.replaceFirst("^.*/", "").replaceFirst("\\.sh$", "");
+        String plain = name.replaceFirst("^.*[/\\\\]", "").replaceFirst("\\.(sh|bat)$", "");
         return ALL.stream().filter(tool -> tool.name.equals(plain)).findFirst();
     }
 
@@ -67,15 +66,17 @@ record KafkaTool(String name, String mainClass, String address) {
         return name.equals("kafka-topics") || name.equals("kafka-console-producer");
     }
 
-    /** The arguments without the address that all examples of Kafka's documentation have: here it means the lab's brokers. */
-    static List<String> withoutExample(List<String> arguments) {
-        List<String> own = new ArrayList<>(arguments);
-        own.remove(BROKERS + "=" + EXAMPLE);
-        int at = Collections.indexOfSubList(own, List.of(BROKERS, EXAMPLE));
-        if (at >= 0) {
-            own.subList(at, at + 2).clear();
-        }
-        return own;
+    /** The arguments with the lab's brokers in place of the addresses that tutorials use. */
+    static List<String> withLabAddresses(List<String> arguments, String brokers) {
+        return IntStream.range(0, arguments.size())
+                .mapToObj(at ->
+                        LabAddresses.inKafkaArgument(at == 0 ? "" : arguments.get(at - 1), arguments.get(at), brokers))
+                .toList();
+    }
+
+    /** Whether it only reads, and goes on until it is stopped. */
+    boolean isConsumer() {
+        return name.endsWith("-consumer");
     }
 
     /** Whether the tool asks brokers, and the arguments do not say which. */

@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 import quorumbook.agent.Answer;
 import quorumbook.agent.Message;
 import quorumbook.agent.Op;
+import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
+import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.jvm.ChildJvm;
 import quorumbook.repl.jvm.Ending;
 import quorumbook.repl.jvm.Ground;
@@ -47,7 +49,10 @@ public final class KafkaTools implements AutoCloseable {
     private volatile String brokers = "";
     private volatile ToolInput input = ToolInput.given(List.of());
     private volatile ToolErrors errors = new ToolErrors("");
+    private volatile Optional<KafkaTool> current = Optional.empty();
     private volatile boolean running;
+    private volatile boolean stopped;
+    private volatile boolean enough;
     private volatile Optional<ToolsJvm> jvm = Optional.empty();
     /** Whether something of a tool that has returned may still run in the JVM, and write to another's cluster. */
     private volatile boolean leftovers;
@@ -132,8 +137,13 @@ public final class KafkaTools implements AutoCloseable {
 
     /** Runs a line that begins with a tool's name, with what it reads if that is typed below; returns its exit status. */
     public int run(String line) throws InterruptedException {
-        ShellCommand command = ShellCommand.of(line);
-        List<String> words = Words.ofShell(command.words());
+        return run(ShellCommand.of(line));
+    }
+
+    /** The same for a line that is already taken apart. */
+    public int run(ShellCommand command) throws InterruptedException {
+        // A shell would take the backslashes of bin\windows\kafka-topics.bat for escapes.
+        List<String> words = Words.ofShell(command.words().strip().replaceFirst("^\\S*\\\\(?=kafka-)", ""));
         Optional<KafkaTool> tool = words.isEmpty() ? Optional.empty() : KafkaTool.named(words.get(0));
         boolean prompts = tool.filter(each -> each.name().equals("kafka-console-producer"))
                 .isPresent();
@@ -143,29 +153,54 @@ public final class KafkaTools implements AutoCloseable {
         if (tool.isEmpty()) {
             return unknown(words.isEmpty() ? "" : words.get(0));
         }
-        List<String> given = KafkaTool.withoutExample(words.subList(1, words.size()));
-        if (brokers.isEmpty() && tool.get().lacksAddress(given)) {
+        List<String> typed = words.subList(1, words.size());
+        List<String> given = KafkaTool.withLabAddresses(typed, brokers);
+        if (brokers.isEmpty() && (tool.get().lacksAddress(given) || !given.equals(typed))) {
             output.err("This cluster has no Kafka.\n");
             return 1;
         }
         List<String> all = tool.get().addressed(given, brokers);
         List<String> arguments = output.isAttended() ? all : tool.get().endingByItself(all);
         errors = new ToolErrors(tool.get().name());
+        current = tool;
+        stopped = false;
+        enough = false;
         running = true;
         if (!tool.get().closesItsClient()) {
             leftovers = true;
         }
         try {
-            return run(tool.get(), arguments);
+            int status = run(tool.get(), arguments);
+            return enough ? 0 : status;
         } finally {
             running = false;
             complain(errors.end());
+            if (stopped) {
+                // A stopped tool may leave its client running, which would go on sending and logging.
+                jvm.map(ToolsJvm::jvm).ifPresent(ChildJvm::kill);
+                jvm = Optional.empty();
+            }
+        }
+    }
+
+    /** Nobody wants more of the running tool's output: a consumer is stopped, and any other tool finishes its work. */
+    public void outputIsEnough() {
+        if (current.filter(KafkaTool::isConsumer).isPresent()) {
+            enough = true;
+            interrupt();
         }
     }
 
     /** The lines that somebody typed to the last tool while it ran. */
     public List<String> typed() {
         return List.copyOf(input.typed());
+    }
+
+    /** The same, and they are forgotten: the next command line may be refused before it has a tool. */
+    public List<String> takeTyped() {
+        List<String> lines = typed();
+        input = ToolInput.given(List.of());
+        return lines;
     }
 
     /** Does to the running tool what Ctrl-C does in a shell, and ends its JVM if that is not enough. Does not wait. */
@@ -175,6 +210,7 @@ public final class KafkaTools implements AutoCloseable {
             return false;
         }
         leftovers = true;
+        stopped = true;
         child.get().stop();
         ScheduledFuture<?> unused =
                 clock.schedule(() -> killIfRunning(child.get()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
@@ -259,7 +295,7 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     private void killIfRunning(ChildJvm child) {
-        if (running) {
+        if (running && stopped) {
             child.kill();
         }
     }
@@ -283,12 +319,16 @@ public final class KafkaTools implements AutoCloseable {
     private final class Hearing implements Listener {
         @Override
         public void out(String text) {
-            output.out(text);
+            if (running) {
+                output.out(text);
+            }
         }
 
         @Override
         public void err(String text) {
-            complain(errors.of(text));
+            if (running) {
+                complain(errors.of(text));
+            }
         }
 
         @Override
@@ -302,7 +342,7 @@ public final class KafkaTools implements AutoCloseable {
         }
 
         @Override
-        public void report(String what, String value) {}
+        public void report(Reported reported) {}
 
         @Override
         public void ended(Ending ending) {

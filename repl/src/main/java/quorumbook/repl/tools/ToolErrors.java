@@ -14,6 +14,8 @@ final class ToolErrors {
 
     private static final Pattern UNKNOWN_OPTION = Pattern.compile("(?:.*: )?(\\S+) is not a recognized option");
 
+    private static final List<String> REMOVED = List.of("--zookeeper", "--broker-list");
+
     private final String tool;
     // Guarded by this.
     private String begun = "";
@@ -70,6 +72,9 @@ final class ToolErrors {
     }
 
     private String meant(String option) {
+        if (REMOVED.contains(option)) {
+            return "--bootstrap-server has taken its place, and here you can leave that out.";
+        }
         List<String> nearest = Nearest.of(option, KafkaOptions.of(tool));
         return nearest.isEmpty() ? tool + " --help lists them." : "Did you mean " + nearest.get(0) + "?";
     }

@@ -3,6 +3,7 @@ package quorumbook.repl.tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import quorumbook.agent.Reported;
 import quorumbook.repl.jvm.ChildJvm;
 import quorumbook.repl.jvm.Ending;
 import quorumbook.repl.jvm.Launch;
@@ -58,8 +59,8 @@ final class ToolsJvm implements Listener {
     }
 
     @Override
-    public void report(String what, String value) {
-        listener.report(what, value);
+    public void report(Reported reported) {
+        listener.report(reported);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.repl.input.ShellWords;
 
 /** A command line in words, as each kind of shell takes it. */
 final class Words {
@@ -26,6 +27,6 @@ final class Words {
 
     /** As a shell reads a line without variables: blanks separate, quotes and backslashes protect. */
     static List<String> ofShell(String line) {
-        return new ShellWords(line).all();
+        return ShellWords.of(line);
     }
 }

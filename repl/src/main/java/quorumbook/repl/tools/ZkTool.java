@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.cli.CliCommand;
@@ -27,6 +28,7 @@ public final class ZkTool implements AutoCloseable {
     private static final long COMPLETION_MILLIS = 400;
     private static final int SHOWN_HISTORY = 10;
     private static final int FAILED = 1;
+    private static final String NO_ZOOKEEPER = "This cluster has no ZooKeeper.";
     /** What a command comes to if no server of the lab's answered it. */
     public static final int UNANSWERED = 2;
 
@@ -83,7 +85,9 @@ public final class ZkTool implements AutoCloseable {
 
     /** The names of all commands, sorted. */
     public SortedSet<String> commands() {
-        return Known.COMMANDS.names();
+        SortedSet<String> names = Known.COMMANDS.names();
+        names.addAll(FourLetterCommand.WORDS);
+        return names;
     }
 
     /** The flags that a command takes. */
@@ -119,11 +123,23 @@ public final class ZkTool implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted, which is how a command is stopped
      */
     public int run(String line) throws InterruptedException {
-        List<String> words = Words.ofZk(line);
-        if (words.isEmpty()) {
+        List<String> typed = Words.ofZk(line);
+        if (typed.isEmpty()) {
             output.err(Known.COMMANDS.usage());
             return FAILED;
         }
+        boolean isFourLetterWord = FourLetterCommand.isOne(typed);
+        if (addresses.isEmpty()
+                && (isFourLetterWord || List.of("connect", "-server").contains(typed.get(0)))) {
+            return failed(NO_ZOOKEEPER);
+        }
+        if (isFourLetterWord) {
+            return FourLetterCommand.run(typed, addresses, output) ? 0 : FAILED;
+        }
+        return run(line, ZkDialect.translate(typed, addresses, sentence -> output.err(sentence + "\n")));
+    }
+
+    private int run(String line, List<String> words) throws InterruptedException {
         Optional<String> refusal = confined ? Confinement.refusal(words, addresses) : Optional.empty();
         if (refusal.isPresent()) {
             return failed(refusal.get());
@@ -207,7 +223,7 @@ public final class ZkTool implements AutoCloseable {
             return unknown(words.get(0));
         }
         if (addresses.isEmpty() && session.isEmpty()) {
-            return failed("This cluster has no ZooKeeper.");
+            return failed(NO_ZOOKEEPER);
         }
         if (session.filter(before -> !before.isAlive()).isPresent()) {
             output.err("The session before has ended (closed or expired); this is a new one.\n");
@@ -262,6 +278,8 @@ public final class ZkTool implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             // Numbers and the like that a command took as they came; zkCli itself ends on them.
             return failed(e.getMessage() + "\n" + command.getUsageStr().strip());
+        } finally {
+            ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(sentence + "\n"));
         }
         return complaints.anyMade() ? FAILED : 0;
     }
@@ -278,8 +296,11 @@ public final class ZkTool implements AutoCloseable {
     }
 
     private int unanswered(ZkSession tried) {
+        boolean isOfTheLab = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
         output.err("No server of " + tried.addresses() + " has taken the session within " + LONGEST_WAIT.toSeconds()
-                + " s. A majority of the servers must run; /cluster shows which do.\n");
+                + (isOfTheLab
+                        ? " s. A majority of the servers must run; /cluster shows which do.\n"
+                        : " s. That is not a server of this lab; zk connect returns to the lab.\n"));
         return unansweredBy(tried);
     }
 
@@ -292,7 +313,7 @@ public final class ZkTool implements AutoCloseable {
         if (name.equals("multi")) {
             return failed("zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
         }
-        List<String> nearest = Nearest.of(name, Known.COMMANDS.names());
+        List<String> nearest = Nearest.of(name, commands());
         String meant =
                 nearest.isEmpty() ? "\"zk help\" lists them." : "Did you mean " + String.join(", ", nearest) + "?";
         return failed("Command not found: " + name + ". " + meant);

@@ -2,7 +2,12 @@ package quorumbook.repl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.file.SavedText;
 
 /** Whoever mistypes a command hears what it takes, and is not told that we failed. */
 class WrongUsageTest extends Listening {
@@ -54,6 +59,14 @@ class WrongUsageTest extends Listening {
     void aMissingSubmissionIsWrongUsage() {
         assertThat(run(new String[] {"check"}, "tree", "no-such-file.jsh")).isEqualTo(USAGE);
         assertThat(said()).contains("There is no file no-such-file.jsh.");
+    }
+
+    @Test
+    void aSubmissionThatGradeWouldRefuseForItsSizeIsRefusedByCheck(@TempDir Path folder) throws IOException {
+        Path large = Files.writeString(folder.resolve("large.jsh"), "\n".repeat(SavedText.LARGEST_SUBMISSION + 1));
+
+        assertThat(run(new String[] {"check"}, "tree", large.toString())).isEqualTo(USAGE);
+        assertThat(said()).contains("256 KiB");
     }
 
     @Test

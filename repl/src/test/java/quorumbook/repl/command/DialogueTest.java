@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
-import quorumbook.repl.desk.Conversation.Language;
 import quorumbook.repl.desk.Conversation.Turn;
+import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.terminal.look.Look;
@@ -40,12 +40,12 @@ class DialogueTest extends AtADesk {
         "int zk2 = 5, JAVA"
     })
     void eachLineHasItsLanguage(String line, Language language) {
-        assertThat(dialogue.language(line)).isEqualTo(language);
+        assertThat(Language.of(line)).isEqualTo(language);
     }
 
     @Test
     void aFileFromAnEditorOnWindowsHoldsTheSameInputs() {
-        assertThat(Script.inputs("\uFEFFzk create /a\r\nint a =\r\n1;\r\n", dialogue))
+        assertThat(dialogue.inputs("\uFEFFzk create /a\r\nint a =\r\n1;\r\n"))
                 .containsExactly("zk create /a", "int a =\n1;");
     }
 
@@ -63,13 +63,13 @@ class DialogueTest extends AtADesk {
                 """;
         String call = "Tree.main(new String[0]);";
 
-        assertThat(Script.inputs(program, dialogue)).endsWith("class Node {}", call);
-        assertThat(Script.inputs(program + "/check\n", dialogue)).endsWith(call, "/check");
-        assertThat(Script.inputs(program + call, dialogue)).containsOnlyOnce(call);
-        assertThat(Script.inputs(program.replace("Builds it.", "main() builds it."), dialogue))
+        assertThat(dialogue.inputs(program)).endsWith("class Node {}", call);
+        assertThat(dialogue.inputs(program + "/check\n")).endsWith(call, "/check");
+        assertThat(dialogue.inputs(program + call)).containsOnlyOnce(call);
+        assertThat(dialogue.inputs(program.replace("Builds it.", "main() builds it.")))
                 .endsWith(call);
-        assertThat(Script.inputs(program + "int a = 1;", dialogue)).doesNotContain(call);
-        assertThat(Script.inputs("class Tree { void main() {} }", dialogue)).hasSize(1);
+        assertThat(dialogue.inputs(program + "int a = 1;")).doesNotContain(call);
+        assertThat(dialogue.inputs("class Tree { void main() {} }")).hasSize(1);
     }
 
     @Test

@@ -2,6 +2,7 @@ package quorumbook.repl.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
@@ -10,14 +11,21 @@ import quorumbook.repl.desk.Conversation.Turn;
 @Tag("smoke")
 class PredictCommandIT extends AtADesk {
     @Test
-    void warnsOfAnAnswerThatNobodyCanJudgeAndListsWhatIsSealed() {
+    void anUnreadableAnswerIsNotLockedInAndGetsAnExample() {
         desk.open(LessonId.of("zookeeper/node-kinds"));
 
-        assertThat(dialogue.submit("/predict after-delete seven")).isEqualTo(Turn.DONE);
-        assertThat(screen.text()).contains("In this form it cannot be judged.").doesNotContain("Now try it.");
-        assertThat(dialogue.submit("/predict after-delete 7")).isEqualTo(Turn.DONE);
-        assertThat(screen.text()).contains("Sealed: after-delete = 7. Now try it.");
+        assertThat(dialogue.submit("/predict after-delete seven")).isEqualTo(Turn.FAILED);
+        assertThat(screen.text())
+                .contains("not locked in", "/predict after-delete 42")
+                .doesNotContain("Sealed");
+        dialogue.submit("/predict");
+        assertThat(screen.text()).doesNotContain("Sealed");
 
+        dialogue.submit("int next = 7");
+        int number = List.copyOf(desk.lab().questions().keySet()).indexOf("after-delete") + 1;
+        assertThat(dialogue.submit("/predict " + number + " $next")).isEqualTo(Turn.DONE);
+        assertThat(screen.text()).contains("Sealed: after-delete = 7. Now try it.");
+        dialogue.submit("/predict after-delete eight");
         dialogue.submit("/predict");
         assertThat(screen.text()).contains("Which number does the next one get?  Sealed: 7");
     }

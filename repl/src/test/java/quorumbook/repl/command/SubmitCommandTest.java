@@ -139,10 +139,10 @@ class SubmitCommandTest extends AtADesk {
     @Test
     void whatWasDefinedInAnAttemptBeforeIsHandedInWithWhatRestsOnIt() throws Exception {
         dialogue.submit("/goto lock");
-        desk.languages().java("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
-        desk.languages().java("int two() { return 2; }");
-        desk.languages().java("String ofAnotherExercise() { return given(\"folder\"); }");
-        desk.languages().java("int four() { return 2 * two(); }");
+        desk.java("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
+        desk.java("int two() { return 2; }");
+        desk.java("String ofAnotherExercise() { return given(\"folder\"); }");
+        desk.java("int four() { return 2 * two(); }");
         desk.typed("int four() { return 2 * two(); }");
 
         dialogue.submit("/submit " + folder);

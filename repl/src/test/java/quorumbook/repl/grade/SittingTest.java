@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.Patience;
 import quorumbook.labs.await.Pace;
 import quorumbook.repl.desk.Conversation;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.Suggestion;
@@ -267,8 +268,13 @@ class SittingTest {
         }
 
         @Override
-        public Language language(String input) {
-            return Language.JAVA;
+        public List<String> inputs(String text) {
+            return new InputReader(this::isUnfinished).inputs(text);
+        }
+
+        @Override
+        public Turn submitAll(String text) {
+            throw new UnsupportedOperationException("a sitting runs one input at a time");
         }
 
         @Override

@@ -175,6 +175,18 @@ class InteractivePromptIT {
     }
 
     @Test
+    void linesThatArriveAtOnceAreNotLostBetweenQuestions() {
+        try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
+            tmux.seeRows("tree>");
+            tmux.type("/busy\r/ask\rone\r/ask\rtwo\r");
+            tmux.see(
+                    "both answers",
+                    screen -> has("got Optional[one]").test(screen)
+                            && has("got Optional[two]").test(screen));
+        }
+    }
+
+    @Test
     void aTextComesBackFromTheEditorAsItWasSaved() {
         try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
             tmux.seeRows("tree>");

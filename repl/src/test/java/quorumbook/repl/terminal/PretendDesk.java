@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import quorumbook.repl.desk.Conversation;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Screen.Stream;
@@ -52,11 +53,13 @@ final class PretendDesk implements Conversation {
     }
 
     @Override
-    public Language language(String input) {
-        if (input.startsWith("/") || input.startsWith("echo ")) {
-            return Language.COMMAND;
-        }
-        return input.startsWith("zk ") ? Language.ZK : Language.JAVA;
+    public List<String> inputs(String text) {
+        return new InputReader(this::isUnfinished).inputs(text);
+    }
+
+    @Override
+    public Turn submitAll(String text) {
+        return submit(text);
     }
 
     @Override

@@ -37,8 +37,9 @@ class KafkaToolTest {
     void linesOfKafkasDocumentationAreMeantForTheBrokersHere(String copied) {
         List<String> words = List.of(copied.split(" "));
         KafkaTool tool = KafkaTool.named(words.get(0)).orElseThrow();
-        assertThat(tool.addressed(KafkaTool.withoutExample(words.subList(1, words.size())), "here:1"))
-                .containsExactly("--bootstrap-server", "here:1", "--list");
+        List<String> arguments = KafkaTool.withLabAddresses(words.subList(1, words.size()), "here:1");
+        assertThat(String.join(" ", tool.addressed(arguments, "here:1")).split("[ =]"))
+                .containsExactlyInAnyOrder("--bootstrap-server", "here:1", "--list");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package quorumbook.repl.command;
+package quorumbook.repl.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package quorumbook.repl.tools;
+package quorumbook.repl.input;
 
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +42,11 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return end(command)
                 .map(end -> !(typed.substring(command.length()) + "\n").contains("\n" + end + "\n"))
                 .orElseGet(() -> goesOn(typed, typed.length()));
+    }
+
+    /** Whether {@link #typed} gives a text that is short enough to be read as one command. */
+    public static boolean fits(String words, List<String> input) {
+        return typed(words, input).length() <= LONGEST;
     }
 
     /** The same with these lines to read, as one types it. */

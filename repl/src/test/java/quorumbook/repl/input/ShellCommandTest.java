@@ -1,4 +1,4 @@
-package quorumbook.repl.tools;
+package quorumbook.repl.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
@@ -18,7 +18,7 @@ final class ShellCommandTest {
     void linesCanBeTypedBelowTheCommand(String input) {
         ShellCommand command = ShellCommand.of(COMMAND + " " + input);
 
-        assertThat(Words.ofShell(command.words())).containsExactlyElementsOf(Words.ofShell(COMMAND));
+        assertThat(ShellWords.of(command.words())).containsExactlyElementsOf(ShellWords.of(COMMAND));
         assertThat(command.input()).contains(List.of("one", "", " two "));
         assertThat(ShellCommand.isUnfinished(COMMAND + " " + input)).isFalse();
     }

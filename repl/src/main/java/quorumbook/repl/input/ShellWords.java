@@ -1,10 +1,10 @@
-package quorumbook.repl.tools;
+package quorumbook.repl.input;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** Reads one line as a shell does, character by character; without variables and wildcards. */
-final class ShellWords {
+public final class ShellWords {
     private static final char NONE = 0;
 
     private final String line;
@@ -14,11 +14,15 @@ final class ShellWords {
     private char quote = NONE;
     private int at;
 
-    ShellWords(String line) {
+    private ShellWords(String line) {
         this.line = line;
     }
 
-    List<String> all() {
+    public static List<String> of(String line) {
+        return new ShellWords(line).all();
+    }
+
+    private List<String> all() {
         for (at = 0; at < line.length(); at++) {
             char c = line.charAt(at);
             if (c == '\\' && escapesNext()) {

@@ -1,8 +1,7 @@
-package quorumbook.repl.command;
+package quorumbook.repl.input;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import quorumbook.repl.desk.Conversation.Language;
 
 /** A file that only declares types does nothing by itself: it counts on whoever runs it to call {@code main}. */
 final class MainMethod {
@@ -14,7 +13,6 @@ final class MainMethod {
             + "(?:class|interface|@interface|enum|record)\\s+(\\w+)[\\s\\S]*)?");
     private static final Pattern MAIN =
             Pattern.compile("\\bstatic\\s+(?:\\w+\\s+){0,3}void\\s+main\\s*\\(\\s*(?:final\\s+)?String\\b");
-    private static final Pattern COMMENT = Pattern.compile(GivenInJava.COMMENT);
 
     private static final Pattern MENTION = Pattern.compile("\\bmain\\s*\\(");
 
@@ -23,9 +21,9 @@ final class MainMethod {
     /** Adds the call, if all Java of the inputs are declarations and none of them calls it. */
     static void call(List<String> inputs) {
         List<String> java = inputs.stream()
-                .filter(input -> Dialogue.languageOf(input) != Language.COMMAND)
+                .filter(input -> Language.of(input) != Language.COMMAND)
                 .toList();
-        String code = COMMENT.matcher(String.join("\n", java)).replaceAll(" ");
+        String code = JavaOutline.of(String.join("\n", java)).code();
         if (MENTION.matcher(code).results().count() == 1
                 && java.stream().allMatch(input -> DECLARATION.matcher(input).matches())) {
             java.stream()

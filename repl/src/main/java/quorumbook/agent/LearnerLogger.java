@@ -1,0 +1,90 @@
+package quorumbook.agent;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.NOPLogger;
+
+/**
+ * Prints what the learner's own code logs at INFO and above, and nothing from the libraries.
+ *
+ * <p>Both client libraries log their addresses in the client's constructor, before they connect. Neither has another hook
+ * that sees every client, so this is where {@link UsualAddresses} refuses one.
+ */
+final class LearnerLogger extends LegacyAbstractLogger {
+    private static final long serialVersionUID = 1L;
+    private static final String ZOOKEEPER = "org.apache.zookeeper.ZooKeeper";
+    private static final String CONNECTING = "Initiating client connection, connectString=";
+
+    private LearnerLogger(String name) {
+        this.name = name;
+    }
+
+    static Logger named(String name) {
+        boolean isLibrary = name.startsWith("org.apache.") || name.startsWith("io.netty.");
+        return isLibrary && !name.equals(ZOOKEEPER) && !isKafkaConfiguration(name)
+                ? NOPLogger.NOP_LOGGER
+                : new LearnerLogger(name);
+    }
+
+    private static boolean isKafkaConfiguration(String name) {
+        return name.startsWith("org.apache.kafka.") && name.endsWith("Config");
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+            Level level,
+            @Nullable Marker marker,
+            @Nullable String pattern,
+            Object @Nullable [] arguments,
+            @Nullable Throwable thrown) {
+        String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
+        if (name.equals(ZOOKEEPER)) {
+            if (message.startsWith(CONNECTING)) {
+                UsualAddresses.refuseConnectString(
+                        message.substring(CONNECTING.length(), message.indexOf(" sessionTimeout=")));
+            }
+        } else if (isKafkaConfiguration(name)) {
+            UsualAddresses.refuseKafkaConfiguration(message);
+        } else {
+            // JShell puts each class into a wrapper, whose name means nothing to the learner.
+            System.err.println(level + " " + name.replaceFirst("^REPL\\.\\$JShell\\$\\w+\\$", "") + " - " + message);
+            if (thrown != null) {
+                thrown.printStackTrace(System.err);
+            }
+        }
+    }
+
+    @Override
+    protected @Nullable String getFullyQualifiedCallerName() {
+        return null;
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+        return false;
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+        return false;
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+        return true;
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+        return true;
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+        return true;
+    }
+}

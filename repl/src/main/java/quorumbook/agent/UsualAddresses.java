@@ -1,0 +1,78 @@
+package quorumbook.agent;
+
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The addresses that tutorials use, such as {@code localhost:2181}. The lab's servers listen elsewhere, and a server of the
+ * user's own may listen there, so no client may connect to them.
+ */
+public final class UsualAddresses {
+    private static final String THIS_MACHINE = "localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|\\[::1]";
+
+    /** Group 1 is the number in a host name such as {@code zk2}. Without a port, ZooKeeper's client takes 2181. */
+    public static final Pattern ZOOKEEPER = Pattern.compile(
+            "(?:" + THIS_MACHINE + "|(?:zookeeper|zoo|zk)(\\d)?)(?::218[1-5])?", Pattern.CASE_INSENSITIVE);
+
+    /** Group 1 is the number in a host name such as {@code kafka2}. */
+    public static final Pattern KAFKA = Pattern.compile(
+            "(?:\\w+://)?(?:" + THIS_MACHINE + "|(?:kafka|broker)-?(\\d)?):(?:909[2-4]|[1-3]9092)",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern BOOTSTRAP_SERVERS = Pattern.compile("\\sbootstrap\\.servers = \\[([^\n]*)]");
+
+    private UsualAddresses() {}
+
+    /** @throws IllegalArgumentException if the connect string has such an address */
+    static void refuseConnectString(String connectString) {
+        refuse(connectString.replaceFirst("/.*", ""), ZOOKEEPER, Given.connectString(), "connectString()");
+    }
+
+    /** @param configuration as a Kafka client lists it when it is created */
+    static void refuseKafkaConfiguration(String configuration) {
+        Matcher servers = BOOTSTRAP_SERVERS.matcher(configuration);
+        if (servers.find()) {
+            refuse(servers.group(1), KAFKA, Given.bootstrapServers(), "bootstrapServers()");
+        }
+    }
+
+    private static void refuse(String addresses, Pattern usual, String ofTheLab, String instead) {
+        for (String each : addresses.split(",")) {
+            String address = each.strip();
+            String port = address.substring(Math.max(0, address.lastIndexOf(':')));
+            // A broker of the lab may have drawn the port 19092.
+            if (usual.matcher(address).matches() && !(ofTheLab + ",").contains(port + ",")) {
+                String message = address + " is not a server of this lab. Use " + instead + " as the address.";
+                // Curator, or the learner's own retry loop, may swallow the exception.
+                Given.event(message);
+                throw new IllegalArgumentException(message);
+            }
+        }
+    }
+
+    /** A plain {@code Socket} asks the default proxy selector before it connects. */
+    static void guardSockets() {
+        Optional<ProxySelector> before = Optional.ofNullable(ProxySelector.getDefault());
+        ProxySelector.setDefault(new ProxySelector() {
+            @Override
+            public List<Proxy> select(URI uri) {
+                String address = uri.getHost() + ":" + uri.getPort();
+                refuseConnectString(address);
+                refuse(address, KAFKA, Given.bootstrapServers(), "bootstrapServers()");
+                return before.map(selector -> selector.select(uri)).orElse(List.of(Proxy.NO_PROXY));
+            }
+
+            @Override
+            public void connectFailed(URI uri, SocketAddress address, IOException failure) {
+                before.ifPresent(selector -> selector.connectFailed(uri, address, failure));
+            }
+        });
+    }
+}

@@ -1,0 +1,33 @@
+package quorumbook.repl.engine;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Replaces javac's errors for the imports of a library that is not here with one message that lists those that are. */
+final class MissingLibraries {
+    private static final Pattern NO_PACKAGE = Pattern.compile("package (\\w+(?:\\.\\w+)?)\\S* does not exist");
+
+    /** The start of the package name in the snippet before, if that was such an import. */
+    private String previous = "";
+
+    Result explain(Result result) {
+        String before = previous;
+        previous = "";
+        if (!(result instanceof Result.Rejected rejected)
+                || !rejected.source().startsWith("import")
+                || rejected.problems().isEmpty()) {
+            return result;
+        }
+        Problem problem = rejected.problems().get(0);
+        Matcher missing = NO_PACKAGE.matcher(problem.message());
+        if (!missing.matches()) {
+            return result;
+        }
+        previous = missing.group(1);
+        Problem explained = problem.withMessage(
+                problem.message() + "\nThe libraries here are the JDK, ZooKeeper, Curator, kafka-clients and slf4j.");
+        return new Result.Rejected(
+                rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
+    }
+}

@@ -1,0 +1,101 @@
+package quorumbook.repl.input;
+
+/**
+ * Follows Java line by line, just far enough to know whether a brace, a comment or a text block is open, and where the
+ * last token ends. Whether the text is valid Java is for javac to say.
+ */
+final class JavaOutline {
+    private static final String TEXT_BLOCK = "\"\"\"";
+
+    /** The text with comments blanked out and literals emptied, so that offsets stay the same. */
+    private final StringBuilder code = new StringBuilder();
+
+    /** What ends the comment or text block that is open; empty if none is. */
+    private String closer = "";
+
+    private int braces;
+    private boolean hasCode;
+    private boolean hasUnclosedLiteral;
+
+    static JavaOutline of(String text) {
+        JavaOutline outline = new JavaOutline();
+        for (String line : text.split("\n", -1)) {
+            outline.add(line);
+        }
+        return outline;
+    }
+
+    void add(String line) {
+        int at = 0;
+        while (at < line.length()) {
+            at = closer.isEmpty() ? inCode(line, at) : inCommentOrTextBlock(line, at);
+        }
+        code.append('\n');
+    }
+
+    /** Each of these methods takes some characters, and returns the offset after them. */
+    private int inCode(String line, int at) {
+        char next = line.charAt(at);
+        if (line.startsWith("//", at)) {
+            return blank(at, line.length());
+        }
+        if (line.startsWith("/*", at)) {
+            closer = "*/";
+            return blank(at, at + 2);
+        }
+        hasCode |= !Character.isWhitespace(next);
+        if (line.startsWith(TEXT_BLOCK, at)) {
+            closer = TEXT_BLOCK;
+            code.append(TEXT_BLOCK);
+            return at + TEXT_BLOCK.length();
+        }
+        if (next == '"' || next == '\'') {
+            return literal(line, at);
+        }
+        braces += next == '{' ? 1 : next == '}' ? -1 : 0;
+        code.append(next);
+        return at + 1;
+    }
+
+    private int inCommentOrTextBlock(String line, int at) {
+        if (!line.startsWith(closer, at)) {
+            boolean isEscape = closer.equals(TEXT_BLOCK) && line.charAt(at) == '\\';
+            return blank(at, Math.min(line.length(), at + (isEscape ? 2 : 1)));
+        }
+        int end = at + closer.length();
+        code.append(closer.equals(TEXT_BLOCK) ? TEXT_BLOCK : "  ");
+        closer = "";
+        return end;
+    }
+
+    private int literal(String line, int start) {
+        char quote = line.charAt(start);
+        int end = start + 1;
+        while (end < line.length() && line.charAt(end) != quote) {
+            end += line.charAt(end) == '\\' ? 2 : 1;
+        }
+        hasUnclosedLiteral |= end >= line.length();
+        end = Math.min(line.length(), end + 1);
+        code.append(String.valueOf(quote).repeat(end - start));
+        return end;
+    }
+
+    private int blank(int from, int to) {
+        code.append(" ".repeat(to - from));
+        return to;
+    }
+
+    /** Never after a string without its closing quote, since that hides the braces behind it. */
+    boolean isOpen() {
+        return !closer.isEmpty() || (braces > 0 && !hasUnclosedLiteral);
+    }
+
+    boolean hasCode() {
+        return hasCode;
+    }
+
+    /** Without comments, and without the contents of literals. */
+    String code() {
+        return code.toString().stripTrailing();
+    }
+}

@@ -1,0 +1,37 @@
+package quorumbook.repl.input;
+
+import java.util.regex.Pattern;
+
+/** What an input is written in. Its first line decides. */
+public enum Language {
+    COMMAND,
+    ZK,
+    KAFKA,
+    /** A line meant for a shell or for zkCli, which {@link ShellLines} translates or explains. */
+    SHELL,
+    JAVA;
+
+    /** The folders before a script's name, on Unix or Windows. A Java comment is no folder. */
+    static final String FOLDERS = "(?!/[/*])(?:[^\\s\"'(=;]*[/\\\\])?";
+
+    static final String KAFKA_TOOL =
+            FOLDERS + "kafka-(?!(?:server-start|server-stop|storage)\\b)[a-z-]*(?:\\.sh|\\.bat)?(?=\\s|$)";
+
+    private static final Pattern KAFKA_LINE = Pattern.compile("(?:(?:echo|cat)\\s.*\\|\\s*)?" + KAFKA_TOOL);
+    private static final Pattern ZK_LINE = Pattern.compile("zk\\s+(?:(?!instanceof\\b)[A-Za-z]|-server\\s)");
+    private static final Pattern COMMAND_LINE = Pattern.compile("/(?:[^/*]|$)");
+
+    public static Language of(String input) {
+        String line = input.stripLeading().lines().findFirst().orElse("").stripTrailing();
+        if (KAFKA_LINE.matcher(line).lookingAt()) {
+            return KAFKA;
+        }
+        if (ShellLines.translate(line).isPresent()) {
+            return SHELL;
+        }
+        if (COMMAND_LINE.matcher(line).lookingAt()) {
+            return COMMAND;
+        }
+        return ZK_LINE.matcher(line).lookingAt() ? ZK : JAVA;
+    }
+}

@@ -1,0 +1,113 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import quorumbook.repl.input.ShellOperators.Part;
+
+/**
+ * A tool's command line with the shell syntax that is supported around it: {@code echo … |}, {@code cat FILE |},
+ * {@code < FILE} or a here-document before it, and filters and {@code > FILE} or {@code >> FILE} after it.
+ *
+ * @param command the tool and its arguments, as typed
+ * @param input the lines that the tool reads, if the command line gives them
+ * @param filters the words of each filter, such as {@code [grep, -v, x]}
+ */
+public record Pipeline(
+        String command,
+        Optional<List<String>> input,
+        Optional<String> inputFile,
+        List<List<String>> filters,
+        Optional<OutputFile> outputFile) {
+    private static final String SUPPORTED =
+            "Supported: | grep, | head, | tail, | wc -l, > FILE, < FILE, echo TEXT | TOOL.";
+
+    public record OutputFile(String name, boolean append) {}
+
+    /**
+     * @param expand replaces variables; it is applied after the split, so that a value is never taken for an operator
+     * @throws IllegalArgumentException for any other shell syntax; the message is for the learner
+     */
+    public static Pipeline parse(String typed, UnaryOperator<String> expand) {
+        boolean isZk = Language.of(typed) == Language.ZK;
+        ShellCommand whole = isZk ? new ShellCommand(typed, Optional.empty()) : ShellCommand.of(typed);
+        List<Part> parts = new ArrayList<>();
+        for (Part part : isZk ? ShellOperators.ofZk(whole.words()) : ShellOperators.ofShell(whole.words())) {
+            parts.add(new Part(part.operator(), expand.apply(part.text())));
+        }
+        Pipeline pipeline =
+                new Pipeline(parts.get(0).text(), whole.input(), Optional.empty(), List.of(), Optional.empty());
+        int next = 1;
+        if (!isZk && Language.of(pipeline.command) != Language.KAFKA) {
+            pipeline = fedBy(ShellWords.of(pipeline.command), parts);
+            next = 2;
+        }
+        for (Part part : parts.subList(next, parts.size())) {
+            pipeline = pipeline.with(part);
+        }
+        if (isZk && pipeline.inputFile.isPresent()) {
+            throw new IllegalArgumentException("A zk command reads no input. /open FILE runs a file of commands.");
+        }
+        return pipeline;
+    }
+
+    /** For {@code echo TEXT | TOOL} and {@code cat FILE | TOOL}. */
+    private static Pipeline fedBy(List<String> source, List<Part> parts) {
+        if (parts.size() < 2
+                || !parts.get(1).operator().equals("|")
+                || Language.of(parts.get(1).text()) != Language.KAFKA) {
+            throw unsupported("Only echo or cat can come before a tool");
+        }
+        String tool = parts.get(1).text();
+        List<String> arguments = source.subList(1, source.size());
+        if (source.get(0).equals("cat")) {
+            return new Pipeline(
+                    tool, Optional.empty(), Optional.of(file("cat", arguments)), List.of(), Optional.empty());
+        }
+        List<String> options =
+                arguments.stream().takeWhile(word -> word.matches("-[en]+")).toList();
+        String text = String.join(" ", arguments.subList(options.size(), arguments.size()));
+        if (options.stream().anyMatch(option -> option.contains("e"))) {
+            text = text.translateEscapes();
+        }
+        return new Pipeline(
+                tool, Optional.of((text + "\n").lines().toList()), Optional.empty(), List.of(), Optional.empty());
+    }
+
+    private Pipeline with(Part part) {
+        List<String> words = ShellWords.of(part.text());
+        if (part.operator().equals("<")) {
+            if (input.isPresent() || inputFile.isPresent() || !filters.isEmpty()) {
+                throw unsupported("Only the tool reads input, and from one place");
+            }
+            return new Pipeline(command, input, Optional.of(file("<", words)), filters, outputFile);
+        }
+        if (outputFile.isPresent()) {
+            throw unsupported("'> FILE' must come last");
+        }
+        if (!part.operator().equals("|")) {
+            OutputFile file =
+                    new OutputFile(file(part.operator(), words), part.operator().equals(">>"));
+            return new Pipeline(command, input, inputFile, filters, Optional.of(file));
+        }
+        if (words.isEmpty()) {
+            throw unsupported("A filter is missing after '|'");
+        }
+        List<List<String>> more = new ArrayList<>(filters);
+        more.add(words);
+        return new Pipeline(command, input, inputFile, List.copyOf(more), outputFile);
+    }
+
+    private static String file(String after, List<String> words) {
+        if (words.size() != 1) {
+            throw unsupported("Exactly one file name must follow '%s'".formatted(after));
+        }
+        return words.get(0);
+    }
+
+    /** @param problem a sentence without its full stop */
+    public static IllegalArgumentException unsupported(String problem) {
+        return new IllegalArgumentException(problem + ", so nothing was run. " + SUPPORTED);
+    }
+}

@@ -1,0 +1,79 @@
+package quorumbook.repl.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ShellLinesTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            ls /                                     ~ zk ls /
+            create -e /box pears                     ~ zk create -e /box pears
+            [zk: localhost:2181(CONNECTED) 0] ls /   ~ ls /
+            $ kafka-topics.sh --list                 ~ kafka-topics.sh --list
+            bin/zkCli.sh -server localhost:2181 ls / ~ zk -server localhost:2181 ls /
+            $ZK_HOME/bin/zkServer.sh status          ~ /cluster
+            echo ruok | nc localhost 2181            ~ zk ruok
+            help                                     ~ /help
+            """)
+    void anUnambiguousLineRunsAsItsEquivalent(String line, String equivalent) {
+        assertThat(Language.of(line)).isEqualTo(Language.SHELL);
+        assertThat(ShellLines.of(line).equivalent()).contains(equivalent);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            zkCli.sh -server 127.0.0.1:2181       ~ zk ls /
+            zookeeper-shell.sh localhost:2181     ~ zk ls /
+            ./zkServer.sh start                   ~ /start zk1
+            sudo systemctl restart zookeeper      ~ /restart zk1
+            service kafka stop                    ~ /stop kafka1
+            bin/kafka-server-start.sh config/a    ~ /start kafka1
+            quit                                  ~ /exit
+            exit                                  ~ /exit
+            cd $folder                            ~ Files.writeString
+            echo 2 > $folder/zk2/data/myid        ~ Files.writeString
+            docker compose up                     ~ not a shell
+            """)
+    void anyOtherLineIsAnsweredWithWhatToType(String line, String advice) {
+        assertThat(ShellLines.of(line).equivalent()).isEmpty();
+        assertThat(ShellLines.of(line).message())
+                .contains(advice)
+                .hasLineCount(1)
+                .hasSizeLessThanOrEqualTo(80);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set.add(1)",
+                "cat = 3",
+                "get / 2",
+                "stat.getVersion()",
+                "head instanceof String",
+                "ls + 1",
+                "help()",
+                "$1 + 2",
+                "source x = null;",
+                "// ls /",
+                "java.util.List.of()"
+            })
+    void javaThatLooksSimilarStaysJava(String line) {
+        assertThat(Language.of(line)).isEqualTo(Language.JAVA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "./kafka-topics.sh --list",
+                "$KAFKA_HOME/bin/kafka-topics.sh",
+                "/opt/kafka/bin/kafka-topics.sh --list",
+                "bin\\windows\\kafka-topics.bat --list",
+                "echo a | kafka-console-producer"
+            })
+    void aKafkaToolIsFoundUnderAnyPath(String line) {
+        assertThat(Language.of(line)).isEqualTo(Language.KAFKA);
+    }
+}
