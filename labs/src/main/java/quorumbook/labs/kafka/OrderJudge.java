@@ -128,7 +128,19 @@ final class OrderJudge {
             if (half.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
                 return notThere(history, half.key(), chosen);
             }
-            if (half.before().get(0).partition() != chosen) {
+            int old = half.before().get(0).partition();
+            Optional<Event.LogEntry> byHand = half.after().stream()
+                    .filter(entry -> entry.partition() != chosen && entry.partition() != old)
+                    .findFirst();
+            if (byHand.isPresent()) {
+                return Verdict.fail(
+                                "later events with key " + half.key() + " in the partition that the key chooses: "
+                                        + chosen,
+                                "one is in partition " + byHand.get().partition() + ": was that chosen by hand?",
+                                see(history))
+                        .atLast(history, Event.LogSeen.class);
+            }
+            if (old != chosen) {
                 moved.add(half.key());
             }
         }

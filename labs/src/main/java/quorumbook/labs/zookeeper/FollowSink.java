@@ -1,6 +1,7 @@
 package quorumbook.labs.zookeeper;
 
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import quorumbook.labs.history.Event;
@@ -18,10 +19,15 @@ final class FollowSink implements Consumer<Report> {
 
     private final Recorder recorder;
     private final Halt start = new Halt();
+    private final Halt held = new Halt();
     private final Set<String> written = new LinkedHashSet<>();
     private String newest = "";
     private String last = "";
     private int reports;
+    private boolean wantsToHold;
+    private Optional<Report> unnoted = Optional.empty();
+    private int sinceHeld;
+    private boolean overtaken;
 
     FollowSink(Recorder recorder) {
         this.recorder = recorder;
@@ -29,8 +35,9 @@ final class FollowSink implements Consumer<Report> {
 
     @Override
     public void accept(Report report) {
-        note(report);
-        if (hasNewest()) {
+        if (holds(report)) {
+            held.standStill();
+        } else if (hasNewest()) {
             start.standStill();
         }
     }
@@ -40,7 +47,55 @@ final class FollowSink implements Consumer<Report> {
         start.goOn();
     }
 
-    private synchronized void note(Report report) {
+    /** The next report of the newest value is neither noted nor answered until {@link #release}. Works once. */
+    synchronized void holdNext() {
+        wantsToHold = true;
+    }
+
+    synchronized boolean isHolding() {
+        return unnoted.isPresent();
+    }
+
+    /** Lets the held call return. It is noted with the next report, after it if the two calls overlap. */
+    synchronized void release() {
+        wantsToHold = false;
+        held.goOn();
+    }
+
+    /** Notes the held report now, if no other has come. */
+    synchronized void flush() {
+        unnoted.ifPresent(this::note);
+        unnoted = Optional.empty();
+    }
+
+    /** Whether a newer value was noted before the held one. */
+    synchronized boolean wasOvertaken() {
+        return overtaken;
+    }
+
+    /** Takes the report, and tells whether its call is to be held. */
+    private synchronized boolean holds(Report report) {
+        boolean isNewest =
+                report.what().equals(Followed.VALUE) && report.value().equals(newest);
+        if (wantsToHold && isNewest) {
+            wantsToHold = false;
+            unnoted = Optional.of(report);
+            sinceHeld = 0;
+            return true;
+        }
+        sinceHeld++;
+        if (report.overlaps() < sinceHeld) {
+            flush();
+        }
+        note(report);
+        if (unnoted.isPresent() && isNewest) {
+            overtaken = true;
+            flush();
+        }
+        return false;
+    }
+
+    private void note(Report report) {
         reports++;
         if (reports > MOST) {
             return;

@@ -31,7 +31,7 @@ import quorumbook.labs.workload.ZooKeeperClient;
 
 /**
  * One copy of the learner's {@code follow} and a writer: a change while the first value is reported, then changes that
- * fall between a read and the next request, then bursts, then silence. Ends early once something is wrong that more
+ * fall between a read and the next request, then bursts, a change during a report, and silence. Ends early once something is wrong that more
  * changes would not mend.
  */
 final class FollowTrial {
@@ -162,6 +162,7 @@ final class FollowTrial {
         for (int burst = 1; burst < Followed.BURSTS && well; burst++) {
             well = burst(program, 1 + random.nextInt(MOST_WRITES));
         }
+        well = well && overtake(program);
         askedOn &= well;
         return silence.listen(this::asksTooMuch);
     }
@@ -192,6 +193,29 @@ final class FollowTrial {
             write();
         }
         return look(program, Followed.AFTER_BURST, bench.patience(), CHANGE);
+    }
+
+    /**
+     * Keeps a report open and writes a newer value meanwhile. A program that reports that one from another thread has not
+     * fixed the order of the two, so the trial takes the wrong one.
+     */
+    private boolean overtake(Program program) throws InterruptedException, IOException {
+        sink.holdNext();
+        try {
+            write();
+            if (bench.patience().holds(CHANGE, () -> sink.isHolding() || isOver(program)) && sink.isHolding()) {
+                write();
+                bench.patience().quiet(AtRest.MOMENT, () -> link.requests(RequestKind.GET_DATA) > read);
+                // Time to get from the read to the call.
+                bench.patience().quiet(AtRest.MOMENT, () -> false);
+            }
+        } finally {
+            sink.release();
+        }
+        Patience wait = bench.patience();
+        wait.holds(CHANGE, () -> isDecided(program) || sink.wasOvertaken());
+        sink.flush();
+        return look(program, Followed.AFTER_BURST, wait, Duration.ZERO);
     }
 
     /** A change that makes the program read, and another one before it can ask for anything else. */

@@ -3,10 +3,11 @@ package quorumbook.labs.zookeeper;
 import static quorumbook.labs.fault.Faults.during;
 
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Patience;
@@ -17,6 +18,7 @@ import quorumbook.labs.program.NotRunnableException;
 
 /** How copies come into the queue for a lock. */
 final class LockArrivals {
+    private static final int LEAVING_LATE = 4;
     /** Generous: whoever needs longer for a few round trips is not going to come. */
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -125,19 +127,28 @@ final class LockArrivals {
         }
     }
 
-    /** The znode before its own goes when it has been told of it, and does not watch it yet. */
+    /**
+     * The znode before its own goes when it has been told of it, and does not watch it yet. That happens at each of its
+     * first looks, since a program may read the queue several times before it chooses whom to watch.
+     */
     boolean joinsLate(LockCopy copy) throws KeeperException, InterruptedException {
-        AtomicReference<String> before = new AtomicReference<>(copies.comesLast());
-        Runnable leave = () -> Optional.ofNullable(before.getAndSet(null)).ifPresent(copies::leaves);
+        Deque<String> before = new ConcurrentLinkedDeque<>();
+        for (int ours = 0; ours < LEAVING_LATE; ours++) {
+            before.push(copies.comesLast());
+        }
+        Runnable lastLeaves = () -> Optional.ofNullable(before.poll()).ifPresent(copies::leaves);
         copy.link().meanwhile(RequestKind.GET_CHILDREN, lock, () -> {
             // Who looks at the queue before it has a place in it does not choose whom to watch.
             if (copies.register(copy)) {
-                leave.run();
+                lastLeaves.run();
             }
         });
         boolean joined = joins(copy);
-        bench.patience().holds(LockLookout.SETTLING, () -> before.get() == null || !joined || hasActed(copy));
-        leave.run();
+        bench.patience().holds(LockLookout.SETTLING, () -> before.size() < LEAVING_LATE || !joined || hasActed(copy));
+        AtRest.await(copy.link());
+        while (!before.isEmpty()) {
+            lastLeaves.run();
+        }
         return joined;
     }
 }

@@ -14,6 +14,7 @@ import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Faults;
 import quorumbook.labs.fault.Handshake;
+import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.history.Znode;
@@ -22,10 +23,9 @@ import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Reach;
 
 /**
- * One copy of the learner's {@code keepRegistered}: it registers; its client is cut off for less than its session lasts; its
- * session is ended while it is cut off again, and so is the next one. Who took long to begin anew may not have waited for the
- * end of the session, but for a while: its client is cut off once more, and it gets that long. Ends early once something is
- * wrong.
+ * One copy of the learner's {@code keepRegistered}. After it has registered, its client is cut off for less than the session
+ * timeout, two sessions in a row expire, the third is cut off too, and the reply to a create is lost. Ends early once
+ * something is wrong.
  */
 final class RegisterTrial {
     static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -39,9 +39,6 @@ final class RegisterTrial {
 
     /** The same after a cut, for a client that called in vain, or a program that waited a while before it made a new one. */
     private static final Duration LATE = Pause.AT_MOST.plus(SETTLE);
-
-    /** Who begins anew so soon after an expiry had the time for it after the first cut too. */
-    private static final Duration SOON = Pause.AT_LEAST.plus(LATE);
 
     /** A znode of the program's, and the session with which it goes. */
     private record Registration(Znode znode, Handshake session) {}
@@ -92,13 +89,32 @@ final class RegisterTrial {
             for (int expiry = 0; expiry < Registered.EXPIRIES && registration.isPresent(); expiry++) {
                 registration = expire(registration.get());
             }
-            if (registration.isPresent() && slowest.compareTo(SOON) > 0) {
-                cut(registration.get());
-            }
-            if (registration.isPresent()) {
+            // A program may treat the sessions that it renews differently from its first.
+            if (registration.isPresent() && isLongEnough(registration.get()) && cut(registration.get())) {
                 outlast(registration.get().session().timeout(), begun);
+                loseReply(registration.get());
             }
         }
+    }
+
+    /**
+     * Ends the session once more, and loses the reply to the next create. The program may give up then; it must not create
+     * a second znode without looking for the first.
+     */
+    private void loseReply(Registration registration) throws Exception {
+        if (registry.size() > 1) {
+            return;
+        }
+        bench.phase("a reply to its create is lost");
+        Fault lost = new Fault.LostReply(link, RequestKind.CREATE, registry.folder());
+        Faults.during(lost, bench.cluster(), bench.journal(), () -> {
+            // The link is not cut as well: it applies one fault at a time.
+            expireNow(registration);
+            if (bench.patience().holds(Registered.WITHIN, () -> registry.size() > 0 || isGone())) {
+                settle(LATE.plus(SETTLE));
+            }
+            return true;
+        });
     }
 
     /** Who begins anew when the timeout has passed since the first cut, although the client came back, does so by then. */
@@ -114,11 +130,14 @@ final class RegisterTrial {
         Patience patience = bench.patience();
         boolean came = patience.holds(PATIENCE, () -> registry.size() > 0 || isOver());
         Optional<Registration> registration = only(registry.look(Registered.AFTER_START, inVain(came, patience)));
-        registration.ifPresent(each -> note(
-                bench,
-                Registered.TIMEOUT,
-                Long.toString(each.session().timeout().toMillis())));
-        return registration.filter(each -> each.session().timeout().compareTo(Registered.SHORTEST) >= 0);
+        return registration.filter(this::isLongEnough);
+    }
+
+    /** Notes the session's timeout. A shorter session would not survive the cut. */
+    private boolean isLongEnough(Registration registration) {
+        Duration timeout = registration.session().timeout();
+        note(bench, Registered.TIMEOUT, Long.toString(timeout.toMillis()));
+        return timeout.compareTo(Registered.SHORTEST) >= 0;
     }
 
     /** What is registered, if it is one znode, and of a session that the program has opened by our link. */
@@ -209,21 +228,9 @@ final class RegisterTrial {
     private Optional<Registration> expire(Registration registration) throws Exception {
         bench.phase("its session expires");
         Handshake session = registration.session();
-        Fault expired = new Fault.SessionExpired(PROGRAM, session.granted(), session.password());
         int before = link.handshakes().size();
         long begun = System.nanoTime();
-        Faults.during(
-                new Fault.ClientsCut(link),
-                bench.cluster(),
-                bench.journal(),
-                () -> Faults.during(
-                        expired,
-                        bench.cluster(),
-                        bench.journal(),
-                        // Somebody else may have registered already.
-                        () -> Eventually.holds(
-                                PATIENCE,
-                                () -> !registry.has(registration.znode().path()))));
+        Faults.during(new Fault.ClientsCut(link), bench.cluster(), bench.journal(), () -> expireNow(registration));
         Patience patience = bench.patience();
         boolean came = patience.holds(Registered.WITHIN, () -> registry.size() > 0 || isGone());
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
@@ -235,6 +242,17 @@ final class RegisterTrial {
         Optional<Registration> next = only(registry.look(Registered.AFTER_EXPIRY, inVain(came, patience)));
         note(bench, Registered.BY_ITSELF, Boolean.toString(next.isPresent()));
         return next;
+    }
+
+    private boolean expireNow(Registration registration) throws Exception {
+        Handshake session = registration.session();
+        return Faults.during(
+                new Fault.SessionExpired(PROGRAM, session.granted(), session.password()),
+                bench.cluster(),
+                bench.journal(),
+                // Somebody else may have registered already.
+                () -> Eventually.holds(
+                        PATIENCE, () -> !registry.has(registration.znode().path())));
     }
 
     /** Whether the client of that session has heard since that it has ended. */

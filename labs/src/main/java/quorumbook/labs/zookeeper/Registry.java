@@ -59,6 +59,10 @@ final class Registry implements AutoCloseable {
         bench.journal().note(at -> new Event.ZnodeChanged(at, event.getPath(), event.getZxid(), change));
     }
 
+    String folder() {
+        return folder;
+    }
+
     synchronized int size() {
         return present.size();
     }

@@ -1,0 +1,24 @@
+// caught by: never-two-at-once
+// needs fault: LostReply
+// The first create was carried out; only its reply was lost.
+/predict timeout-granted 1000
+/predict gone-after 1000
+void keepRegistered(String folder) throws Exception {
+    while (true) {
+        CountDownLatch expired = new CountDownLatch(1);
+        Watcher watcher = event -> {
+            if (event.getState() == Watcher.Event.KeeperState.Expired) expired.countDown();
+        };
+        try (ZooKeeper client = new ZooKeeper(connectString(), 8000, watcher)) {
+            register(client, folder);
+            expired.await();
+        }
+    }
+}
+void register(ZooKeeper client, String folder) throws Exception {
+    try {
+        client.create(folder + "/member-", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+    } catch (KeeperException.ConnectionLossException lost) {
+        register(client, folder);
+    }
+}
