@@ -572,7 +572,8 @@
                         <configuration>
                             <fork>true</fork>
                             <compilerArgs combine.self="override">
-                                <arg>-Xlint:all,-processing,-classfile,-options,-try</arg>
+                                <!-- No "path" lint: the answers module has no folder of main classes. -->
+                                <arg>-Xlint:all,-processing,-classfile,-options,-try,-path</arg>
                                 <arg>-Xdoclint:all,-missing</arg>
                                 <arg>-XDstringConcat=inline</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
