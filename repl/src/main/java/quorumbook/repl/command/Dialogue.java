@@ -120,8 +120,8 @@ public final class Dialogue implements Conversation {
             case COMMAND -> command(input.substring(1));
             case SHELL -> translated(input);
             case ZK -> turn(zk(input));
-            case KAFKA -> afterBrokersHaveHeard(kafka(input));
-            case JAVA -> afterBrokersHaveHeard(java(input));
+            case KAFKA -> afterMetadataHasSpread(kafka(input));
+            case JAVA -> afterMetadataHasSpread(java(input));
         };
     }
 
@@ -129,7 +129,7 @@ public final class Dialogue implements Conversation {
         return worked ? Turn.DONE : Turn.FAILED;
     }
 
-    private Turn afterBrokersHaveHeard(boolean worked) throws InterruptedException {
+    private Turn afterMetadataHasSpread(boolean worked) throws InterruptedException {
         if (desk.hasLab()) {
             desk.attempt().letBrokersHear();
         }
@@ -233,7 +233,7 @@ public final class Dialogue implements Conversation {
         return turn;
     }
 
-    /** Runs each input, up to Ctrl-C; comes to failed if one of them failed. */
+    /** Runs each input until Ctrl-C is pressed. Returns {@code FAILED} if one of them failed. */
     private Turn run(List<String> inputs) {
         int before = interrupts.get();
         Turn turn = Turn.DONE;

@@ -53,7 +53,7 @@ final class PredictCommand implements Command {
             return Reply.failed(unreadable(desk, question, answer));
         }
         return Reply.done(Page.of(
-                Span.good("Sealed: "),
+                Span.good("Locked in: "),
                 Span.code(question),
                 Span.plain(" = "),
                 Span.code(answer),
@@ -85,7 +85,7 @@ final class PredictCommand implements Command {
         desk.lab().questions().forEach((id, question) -> {
             String sealed = desk.attemptNow()
                     .flatMap(attempt -> attempt.lockedIn(id))
-                    .map(answer -> "  Sealed: " + answer)
+                    .map(answer -> "  Locked in: " + answer)
                     .orElse("");
             page.indented(2, Span.code(id), Span.plain("  " + question), Span.good(sealed));
         });

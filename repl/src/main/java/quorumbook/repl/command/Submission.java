@@ -54,8 +54,8 @@ public final class Submission {
 
     /**
      * What was typed in this attempt; where files are judged, Java that writes them, since they may be an editor's. Definitions
-     * outlive an attempt: where Java is wanted, this lesson's come first, with those of other lessons that they use, for
-     * whoever judges the submission has none.
+     * outlive an attempt: where Java is wanted, this lesson's come first, with those of other lessons that they use,
+     * because the grader starts without any definitions.
      */
     private static List<String> inputs(Desk desk) throws InterruptedException {
         Map<String, String> files = desk.attemptNow()

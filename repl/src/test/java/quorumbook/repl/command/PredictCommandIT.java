@@ -17,16 +17,16 @@ class PredictCommandIT extends AtADesk {
         assertThat(dialogue.submit("/predict after-delete seven")).isEqualTo(Turn.FAILED);
         assertThat(screen.text())
                 .contains("not locked in", "/predict after-delete 42")
-                .doesNotContain("Sealed");
+                .doesNotContain("Locked in");
         dialogue.submit("/predict");
-        assertThat(screen.text()).doesNotContain("Sealed");
+        assertThat(screen.text()).doesNotContain("Locked in");
 
         dialogue.submit("int next = 7");
         int number = List.copyOf(desk.lab().questions().keySet()).indexOf("after-delete") + 1;
         assertThat(dialogue.submit("/predict " + number + " $next")).isEqualTo(Turn.DONE);
-        assertThat(screen.text()).contains("Sealed: after-delete = 7. Now try it.");
+        assertThat(screen.text()).contains("Locked in: after-delete = 7. Now try it.");
         dialogue.submit("/predict after-delete eight");
         dialogue.submit("/predict");
-        assertThat(screen.text()).contains("Which number does the next one get?  Sealed: 7");
+        assertThat(screen.text()).contains("Which number does the next one get?  Locked in: 7");
     }
 }
