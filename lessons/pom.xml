@@ -33,11 +33,9 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Holds our own quick reading of the syllabus against YAML itself. -->
         <dependency>
             <groupId>org.snakeyaml</groupId>
             <artifactId>snakeyaml-engine</artifactId>
-            <scope>test</scope>
         </dependency>
     </dependencies>
 </project>

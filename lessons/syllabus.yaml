@@ -1,6 +1,5 @@
 # The order of the lessons, and the only place where it is written.
 # A track is a folder beside this file; a lesson is a Markdown file in it: zookeeper/tree is zookeeper/tree.md.
-# Tools read the little of YAML that you see here; `mvn -q -pl lessons test` says where a line is not understood.
 tracks:
   - name: welcome
     title: Welcome
@@ -19,6 +18,11 @@ tracks:
       - first-start
       - later-election
       - lock
+      - naming
+      - configuration
+      - membership
+      - discovery
+      - load-balancing
 
   - name: kafka
     title: Kafka

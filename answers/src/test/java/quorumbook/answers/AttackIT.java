@@ -17,7 +17,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Verdicts;
-import quorumbook.repl.grade.Examined;
+import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.prove.Answer;
 
 /**

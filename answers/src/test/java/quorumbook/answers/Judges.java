@@ -13,6 +13,7 @@ final class Judges extends DescribedPredicate<JavaMethod> {
     public boolean test(JavaMethod method) {
         return method.getRawReturnType().getName().equals("quorumbook.labs.Verdict")
                 && method.getRawParameterTypes().stream()
-                        .anyMatch(type -> type.getName().equals("quorumbook.labs.history.History"));
+                        .anyMatch(type ->
+                                type.getName().matches("quorumbook\\.labs\\.(history\\.History|kit\\.Evidence)"));
     }
 }

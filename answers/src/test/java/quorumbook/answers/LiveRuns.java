@@ -17,7 +17,7 @@ import quorumbook.repl.desk.LearnerArchive;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
 import quorumbook.repl.desk.ToolsArchive;
-import quorumbook.repl.grade.Jobs;
+import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.prove.Answer;
 import quorumbook.repl.prove.LiveProof;
 import quorumbook.repl.prove.ProofResult;

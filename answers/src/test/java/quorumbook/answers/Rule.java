@@ -80,7 +80,11 @@ enum Rule {
     BACKENDS_ARE_FOUND_NOT_NAMED(
             noClasses()
                     .that()
-                    .resideOutsideOfPackages("quorumbook.labs.cluster.process..", "quorumbook.labs.cluster.container..")
+                    .resideOutsideOfPackages(
+                            // the sandbox shares the Docker client
+                            "quorumbook.labs.sandbox..",
+                            "quorumbook.labs.cluster.process..",
+                            "quorumbook.labs.cluster.container..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("quorumbook.labs.cluster.process..", "quorumbook.labs.cluster.container.."),
@@ -110,6 +114,17 @@ enum Rule {
                     .resideInAnyPackage("quorumbook.labs.zookeeper..", "quorumbook.labs.kafka.."),
             "quorumbook.labs.names"),
 
+    ONLY_ITS_SUB_COMMAND_USES_THE_BENCHMARKS(
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("quorumbook.repl.bench..")
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.cli.BenchCli")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("quorumbook.repl.bench.."),
+            "quorumbook.broken.bench"),
+
     PACKAGES_KNOW_EACH_OTHER_ONE_WAY(
             slices().matching("quorumbook.(**)").should().beFreeOfCycles(), "quorumbook.broken.circle"),
 
@@ -137,7 +152,7 @@ enum Rule {
     ONLY_CONTAINERS_KNOW_TESTCONTAINERS(
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("quorumbook.labs.cluster.container..")
+                    .resideOutsideOfPackages("quorumbook.labs.cluster.container..", "quorumbook.labs.sandbox..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava.."),

@@ -6,8 +6,8 @@ import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Examined;
-import quorumbook.repl.grade.Examiner;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examiner;
 
 /** The sandbox with everything that a submission needs, kept for all submissions. */
 record SandboxBench(Program program, Examiner examiner) implements AutoCloseable {

@@ -17,7 +17,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.grade.Examined;
+import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.prove.Answer;
 
 /**

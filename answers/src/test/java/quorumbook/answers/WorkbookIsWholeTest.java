@@ -116,6 +116,18 @@ class WorkbookIsWholeTest {
                 .containsAll(lab.checks().stream().map(Check::id).toList());
     }
 
+    @ParameterizedTest
+    @MethodSource("labs")
+    void aCodeExerciseHasAStarterFileThatFails(Lab lab) {
+        boolean hasStarter = BOOK.starter(LessonId.of(lab.id().toString())).isPresent();
+        assertThat(hasStarter)
+                .as("lessons/%s.starter.jsh exists if the learner writes code", lab.id())
+                .isEqualTo(lab.programs() > 0);
+        assertThat(Answers.wrong(lab).stream().anyMatch(answer -> answer.text().contains(Answer.STARTER)))
+                .as("answers/%s/wrong has an answer with the line %s", lab.id(), Answer.STARTER)
+                .isEqualTo(hasStarter);
+    }
+
     /** The proof runs them then, on real servers. */
     @ParameterizedTest
     @MethodSource("labs")

@@ -1,6 +1,7 @@
 package quorumbook.labs;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
@@ -57,12 +58,21 @@ public sealed interface Verdict {
     /** Unknown if one of those events is a silence that says nothing: {@link Waited#doubt}. */
     private static Verdict unlessInVain(Verdict verdict, Event... events) {
         return Stream.of(events)
-                .filter(Event.Noted.class::isInstance)
-                .flatMap(event -> ((Event.Noted) event).inVain().stream())
+                .flatMap(event -> timeout(event).stream())
                 .flatMap(waited -> waited.doubt().stream())
                 .findFirst()
                 .map(doubt -> unknown(doubt, "/check again when it is less busy"))
                 .orElse(verdict);
+    }
+
+    private static Optional<Waited> timeout(Event event) {
+        if (event instanceof Event.Called call) {
+            return call.timeout();
+        }
+        if (event instanceof Event.Awaited wait) {
+            return wait.timeout();
+        }
+        return event instanceof Event.Noted noted ? noted.inVain() : Optional.empty();
     }
 
     /** The same verdict; unknown if what was noted last under that name, on which it rests, is a silence that says nothing. */

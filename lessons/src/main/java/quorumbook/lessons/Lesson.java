@@ -4,14 +4,36 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One lesson as written: what is read, typed, predicted and hinted. What is checked is not said here; the checks say it.
  *
  * @param source the file it was read from
  */
-public record Lesson(LessonId id, String title, List<Block> blocks, Path source) {
+public record Lesson(LessonId id, String title, List<Block> blocks, Path source, Optional<Servers> cluster) {
+
+    /** The cluster that a lesson without an exercise names in its front matter. */
+    public record Servers(boolean kafka, int count) {
+        private static final Pattern WRITTEN = Pattern.compile("(zookeeper|kafka)(?: +([1-5]))?");
+
+        /** Reads {@code zookeeper}, {@code zookeeper 3}, {@code kafka 3}. */
+        static Optional<Servers> parse(String text) {
+            return Optional.of(WRITTEN.matcher(text))
+                    .filter(Matcher::matches)
+                    .map(found -> new Servers(
+                            found.group(1).equals("kafka"),
+                            found.group(2) == null ? 1 : Integer.parseInt(found.group(2))));
+        }
+    }
+
+    public Lesson(LessonId id, String title, List<Block> blocks, Path source) {
+        this(id, title, blocks, source, Optional.empty());
+    }
+
     public Lesson {
         blocks = List.copyOf(blocks);
     }
@@ -25,7 +47,8 @@ public record Lesson(LessonId id, String title, List<Block> blocks, Path source)
                 id,
                 title,
                 blocks.stream().map(block -> block.filledWith(values)).toList(),
-                source);
+                source,
+                cluster);
     }
 
     /** The ladder of hints for a check, lowest rung first; empty if the lesson has none for it. */

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Looks at one lesson. */
 final class LessonLint {
-    private static final List<String> FRONT_MATTER = List.of("title");
+    private static final List<String> FRONT_MATTER = List.of("title", "cluster");
 
     private final Path file;
     private final List<String> lines;
@@ -42,6 +42,12 @@ final class LessonLint {
                     "begin the file with three lines: ---, title: The words of the title, ---");
         }
         manuscript.frontMatter().forEach((key, entry) -> {
+            if (key.equals("cluster") && Lesson.Servers.parse(entry.value()).isEmpty()) {
+                error(
+                        entry.line(),
+                        "'" + entry.value() + "' is no cluster",
+                        "zookeeper or kafka, and optionally a number of servers up to 5: zookeeper 3");
+            }
             if (!FRONT_MATTER.contains(key)) {
                 error(entry.line(), "'" + key + "' means nothing in the front matter", "known: " + FRONT_MATTER);
             }

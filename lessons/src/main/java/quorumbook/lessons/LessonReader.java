@@ -39,12 +39,19 @@ public final class LessonReader {
             }
         }
         endProse(prose, blocks);
-        return new Lesson(id, manuscript.title().orElse(id.name()), blocks, file(id));
+        return new Lesson(
+                id,
+                manuscript.title().orElse(id.name()),
+                blocks,
+                file(id),
+                Optional.ofNullable(manuscript.frontMatter().get("cluster"))
+                        .flatMap(entry -> Lesson.Servers.parse(entry.value())));
     }
 
     static List<String> lines(Path file) {
         try {
-            return Files.readAllLines(file);
+            // Windows editors may begin a file with a byte order mark.
+            return Files.readString(file).replaceFirst("^\uFEFF", "").lines().toList();
         } catch (NoSuchFileException e) {
             throw new LessonException(
                     file + " does not exist; the lessons are part of the project: is the clone complete?", e);

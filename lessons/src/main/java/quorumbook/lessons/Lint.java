@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads every lesson as an author's reviewer would. The REPL never needs it; the build runs it on the real lessons. */
+/** Reads every lesson as an author's reviewer would. */
 public final class Lint {
     private Lint() {}
 
@@ -36,16 +36,19 @@ public final class Lint {
         return List.copyOf(problems);
     }
 
+    /** The problems of one lesson. */
+    public static List<Problem> ofLesson(Path file) {
+        return new LessonLint(file).problems();
+    }
+
     private static void checkOrder(
             Path folder, Syllabus syllabus, LessonReader reader, List<Path> written, List<Problem> problems) {
         Path file = folder.resolve(Syllabus.FILE);
         List<Path> listed = new ArrayList<>();
         for (LessonId id : syllabus.lessons()) {
             Path lesson = reader.file(id);
-            int line = lineOf(file, id);
-            if (listed.contains(lesson)) {
-                problems.add(Problem.error(file, line, id + " is listed twice", "list it once"));
-            } else if (!written.contains(lesson)) {
+            int line = syllabus.lineOf(id);
+            if (!written.contains(lesson)) {
                 problems.add(Problem.error(
                         file,
                         line,
@@ -76,16 +79,6 @@ public final class Lint {
         String name = lesson.getFileName().toString();
         return "add '- " + name.substring(0, name.length() - ".md".length()) + "' to the lessons of track '" + track
                 + "'";
-    }
-
-    private static int lineOf(Path syllabus, LessonId id) {
-        List<String> lines = LessonReader.lines(syllabus);
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).strip().equals("- " + id.name())) {
-                return i + 1;
-            }
-        }
-        return 1;
     }
 
     /** The lessons' files: Markdown one folder down, in folders named as a track may be. */

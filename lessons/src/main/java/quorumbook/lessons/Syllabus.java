@@ -3,19 +3,22 @@ package quorumbook.lessons;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The order of the lessons; {@code syllabus.yaml} is the only place where it is written.
  *
  * @param javaLevel the release of Java that submissions are graded with
+ * @param showsAnswers whether {@code /answer} is on
+ * @param lines the line of the file that lists each lesson
  */
-public record Syllabus(List<Track> tracks, int javaLevel) {
+public record Syllabus(List<Track> tracks, int javaLevel, boolean showsAnswers, Map<LessonId, Integer> lines) {
     /** That of the sandbox's default image. */
     static final int USUAL_JAVA_LEVEL = 17;
 
     public Syllabus(List<Track> tracks) {
-        this(tracks, USUAL_JAVA_LEVEL);
+        this(tracks, USUAL_JAVA_LEVEL, true, Map.of());
     }
 
     /** A chapter of lessons that belong together. */
@@ -33,6 +36,7 @@ public record Syllabus(List<Track> tracks, int javaLevel) {
 
     public Syllabus {
         tracks = List.copyOf(tracks);
+        lines = Map.copyOf(lines);
         if (tracks.isEmpty()) {
             throw new LessonException(FILE + " lists no lesson; list at least one");
         }
@@ -41,6 +45,10 @@ public record Syllabus(List<Track> tracks, int javaLevel) {
     /** @throws LessonException naming file and line, if the syllabus is missing or broken */
     public static Syllabus in(Path folder) {
         return SyllabusReader.read(folder.resolve(FILE));
+    }
+
+    public int lineOf(LessonId id) {
+        return lines.getOrDefault(id, 1);
     }
 
     /** All lessons in order. */

@@ -1,107 +1,159 @@
 package quorumbook.lessons;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/**
- * Reads the little of YAML that a syllabus needs: a list of tracks with a name, a title and a list of lessons. A YAML library
- * takes 20 to 60 ms to say the same, and the first prompt waits for it; a test holds this reader against one.
- */
+/** Reads {@code syllabus.yaml}. It works on YAML's node tree, so that each error has a line. */
 final class SyllabusReader {
     private final Path file;
-    private final List<Syllabus.Track> tracks = new ArrayList<>();
-    private final List<LessonId> lessons = new ArrayList<>();
-    private String name = "";
-    private String title = "";
-    private int nameLine;
-    private int javaLevel = Syllabus.USUAL_JAVA_LEVEL;
+    private final Map<LessonId, Integer> lines = new HashMap<>();
 
     private SyllabusReader(Path file) {
         this.file = file;
     }
 
     static Syllabus read(Path file) {
+        String text = String.join("\n", LessonReader.lines(file));
         SyllabusReader reader = new SyllabusReader(file);
-        List<String> lines = LessonReader.lines(file);
-        for (int i = 0; i < lines.size(); i++) {
-            reader.line(lines.get(i), i + 1);
-        }
-        reader.endTrack();
-        return new Syllabus(reader.tracks, reader.javaLevel);
-    }
-
-    private void line(String raw, int number) {
-        String line = withoutComment(raw).strip();
-        if (line.isEmpty() || line.equals("tracks:") || line.equals("lessons:")) {
-            return;
-        }
-        if (raw.startsWith("java-level:")) {
-            javaLevel = release(value(line), number);
-        } else if (line.startsWith("- name:")) {
-            endTrack();
-            name = word(value(line), number);
-            title = name;
-            nameLine = number;
-        } else if (name.isEmpty()) {
-            throw broken(number, "expected '- name: <track>', found '" + line + "'");
-        } else if (line.startsWith("title:")) {
-            title = value(line);
-        } else if (line.startsWith("lessons:")) {
-            inOneLine(value(line), number);
-        } else if (line.startsWith("- ")) {
-            lessons.add(new LessonId(name, word(line.substring(2).strip(), number)));
-        } else {
-            throw broken(number, "cannot tell what '" + line + "' is; a track has a name, a title and lessons");
+        try {
+            return new Compose(LoadSettings.builder().build())
+                    .composeString(text)
+                    .map(reader::syllabus)
+                    .orElseGet(() -> new Syllabus(List.of()));
+        } catch (MarkedYamlEngineException e) {
+            throw reader.error(
+                    e.getProblemMark(),
+                    "this is not valid YAML: " + e.getProblem()
+                            + "; align the items of a list, use no tabs, and quote a title that contains ': '");
+        } catch (YamlEngineException e) {
+            throw reader.error(Optional.empty(), "this is not valid YAML: " + e.getMessage());
         }
     }
 
-    private void inOneLine(String list, int number) {
-        if (!list.startsWith("[") || !list.endsWith("]")) {
-            throw broken(number, "expected 'lessons: [first, second]' or one '- lesson' a line, found '" + list + "'");
-        }
-        for (String lesson : list.substring(1, list.length() - 1).split(",")) {
-            lessons.add(new LessonId(name, word(lesson.strip(), number)));
-        }
+    private Syllabus syllabus(Node root) {
+        Map<String, Node> settings = mapping(root, "a syllabus", List.of("tracks", "answers", "java-level"));
+        List<Syllabus.Track> tracks =
+                list(settings.get("tracks")).stream().map(this::track).toList();
+        int javaLevel = Optional.ofNullable(settings.get("java-level"))
+                .map(this::javaLevel)
+                .orElse(Syllabus.USUAL_JAVA_LEVEL);
+        return new Syllabus(
+                tracks,
+                javaLevel,
+                Optional.ofNullable(settings.get("answers")).map(this::flag).orElse(true),
+                lines);
     }
 
-    private void endTrack() {
-        if (name.isEmpty()) {
-            return;
+    private Syllabus.Track track(Node node) {
+        Map<String, Node> track = mapping(node, "a track", List.of("name", "title", "lessons"));
+        Node named = Optional.ofNullable(track.get("name"))
+                .orElseThrow(() -> error(node.getStartMark(), "this track has no name; add 'name: TRACK'"));
+        String name = text(named);
+        if (!LessonId.isWord(name)) {
+            throw notAName(named);
         }
+        List<LessonId> lessons = list(track.get("lessons")).stream()
+                .map(lesson -> lesson(name, lesson))
+                .toList();
         if (lessons.isEmpty()) {
-            throw broken(nameLine, "track '" + name + "' has no lessons; list one or take the track out");
+            throw error(node.getStartMark(), "track '" + name + "' has no lessons; list one or take the track out");
         }
-        tracks.add(new Syllabus.Track(name, title, lessons));
-        lessons.clear();
+        return new Syllabus.Track(
+                name, Optional.ofNullable(track.get("title")).map(this::text).orElse(name), lessons);
     }
 
-    private int release(String text, int number) {
+    /** A name within the track, or the full id of a lesson of another track. */
+    private LessonId lesson(String track, Node node) {
+        String text = text(node);
+        LessonId id =
+                LessonId.parse(text.contains("/") ? text : track + "/" + text).orElseThrow(() -> notAName(node));
+        if (lines.putIfAbsent(id, line(node.getStartMark())) != null) {
+            throw error(node.getStartMark(), id + " is listed twice; list it once");
+        }
+        return id;
+    }
+
+    private int javaLevel(Node node) {
+        String text = text(node);
         if (!text.matches("\\d\\d") || Integer.parseInt(text) < Syllabus.USUAL_JAVA_LEVEL) {
-            throw broken(
-                    number, "'" + text + "' is no release of Java from 17 on; write, for example, 'java-level: 21'");
+            throw error(
+                    node.getStartMark(),
+                    "'" + text + "' is no release of Java from 17 on; write, for example, 'java-level: 21'");
         }
         return Integer.parseInt(text);
     }
 
-    private String word(String text, int number) {
-        if (!LessonId.isWord(text)) {
-            throw broken(number, "'" + text + "' is no name: lower case letters, digits and single '-' only");
+    private boolean flag(Node node) {
+        String text = text(node).toLowerCase(Locale.ROOT);
+        if (!text.matches("true|yes|on|false|no|off")) {
+            throw error(node.getStartMark(), "'" + text(node) + "' is neither true nor false; write one of these");
         }
-        return text;
+        return text.matches("true|yes|on");
     }
 
-    private static String value(String line) {
-        return Manuscript.unquoted(line.substring(line.indexOf(':', line.startsWith("- ") ? 2 : 0) + 1)
-                .strip());
+    private Map<String, Node> mapping(Node node, String what, List<String> keys) {
+        String known = what + " has the keys " + String.join(", ", keys);
+        if (!(node instanceof MappingNode mapping)) {
+            throw error(node.getStartMark(), "expected 'key: value' here; " + known);
+        }
+        Map<String, Node> values = new HashMap<>();
+        for (NodeTuple entry : mapping.getValue()) {
+            String key = text(entry.getKeyNode());
+            if (!keys.contains(key)) {
+                throw error(entry.getKeyNode().getStartMark(), "unknown key '" + key + "'; " + known);
+            }
+            if (values.put(key, entry.getValueNode()) != null) {
+                throw error(entry.getKeyNode().getStartMark(), "'" + key + "' is given twice; keep one");
+            }
+        }
+        return values;
     }
 
-    private static String withoutComment(String line) {
-        int hash = line.startsWith("#") ? 0 : line.indexOf(" #");
-        return hash < 0 ? line : line.substring(0, hash);
+    private List<Node> list(@Nullable Node node) {
+        if (node == null
+                || (node instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
+            return List.of();
+        }
+        if (node instanceof SequenceNode sequence) {
+            return sequence.getValue();
+        }
+        throw error(node.getStartMark(), "expected a list here; write [first, second], or one '- item' on each line");
     }
 
-    private LessonException broken(int number, String what) {
-        return new LessonException(file + ":" + number + ": " + what);
+    private String text(Node node) {
+        if (node instanceof ScalarNode scalar) {
+            return scalar.getValue();
+        }
+        throw error(node.getStartMark(), "expected a single value here; put it in quotation marks if it contains ': '");
+    }
+
+    private LessonException notAName(Node node) {
+        return error(
+                node.getStartMark(),
+                "'" + text(node)
+                        + "' is not a valid name; use lower-case letters, digits and '-', and align the items of a list");
+    }
+
+    private LessonException error(Optional<Mark> mark, String what) {
+        return new LessonException(file + ":" + line(mark) + ": " + what);
+    }
+
+    private static int line(Optional<Mark> mark) {
+        return mark.map(Mark::getLine).orElse(0) + 1;
     }
 }

@@ -3,15 +3,10 @@ package quorumbook.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class SyllabusTest {
     private static final String TWO_TRACKS = """
@@ -71,26 +66,21 @@ class SyllabusTest {
     }
 
     @Test
-    void readsOurSyllabusAsYamlWould() throws IOException {
-        Path ours = Path.of(System.getProperty("quorumbook.home"), "lessons");
-        Object yaml =
-                new Load(LoadSettings.builder().build()).loadFromString(Files.readString(ours.resolve(Syllabus.FILE)));
+    void readsAnyFormOfYaml() {
+        Syllabus syllabus =
+                syllabus("\uFEFF{answers: no, tracks: [{name: shop, title: 'A #1: shop', lessons: [a, kafka/acks]}]}");
 
-        assertThat(yaml).isEqualTo(asYaml(Syllabus.in(ours)));
-    }
-
-    @Test
-    void readsBothFormsOfListsAsYamlWould() {
-        Object yaml = new Load(LoadSettings.builder().build()).loadFromString(TWO_TRACKS);
-
-        assertThat(yaml).isEqualTo(asYaml(syllabus(TWO_TRACKS)));
+        assertThat(syllabus.tracks())
+                .containsExactly(new Syllabus.Track(
+                        "shop", "A #1: shop", List.of(LessonId.of("shop/a"), LessonId.of("kafka/acks"))));
+        assertThat(syllabus.showsAnswers()).isFalse();
     }
 
     @Test
     void saysWhichLineItDoesNotUnderstand() {
         assertThatThrownBy(() -> syllabus("tracks:\n  - name: zookeeper\n    lesons: [tree]\n"))
                 .isInstanceOf(LessonException.class)
-                .hasMessageContaining("syllabus.yaml:3: cannot tell what 'lesons: [tree]' is");
+                .hasMessageContaining("syllabus.yaml:3: unknown key 'lesons'");
     }
 
     @Test
@@ -106,15 +96,5 @@ class SyllabusTest {
 
     private Syllabus syllabus(String text) {
         return Syllabus.in(new Folder(temp).syllabus(text).path());
-    }
-
-    private static Map<String, Object> asYaml(Syllabus syllabus) {
-        List<Map<String, Object>> tracks = syllabus.tracks().stream()
-                .map(track -> Map.<String, Object>of(
-                        "name", track.name(),
-                        "title", track.title(),
-                        "lessons", track.lessons().stream().map(LessonId::name).toList()))
-                .toList();
-        return Map.of("tracks", tracks);
     }
 }

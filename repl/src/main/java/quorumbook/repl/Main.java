@@ -51,7 +51,7 @@ public final class Main {
                     RuntimeChoice.named(System.getenv().getOrDefault("QUORUMBOOK_RUNTIME", "auto"));
             // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
             return arguments.length == 0 && choice.isPresent()
-                    ? Workbook.open(choice.get())
+                    ? Workbook.open(choice.get(), Optional.empty())
                     : Quorumbook.run(arguments, Workbook::open);
         } catch (ClusterException | LessonException e) {
             PlainScreen.ofStandardStreams().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));

@@ -3,6 +3,7 @@ package quorumbook.repl;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -33,14 +34,17 @@ final class Workbook {
     private Workbook() {}
 
     /** Returns the exit code. */
-    static int open(RuntimeChoice choice) {
+    static int open(RuntimeChoice choice, Optional<Path> course) {
         // Finding the terminal takes as long as all else before the first page.
         FutureTask<Optional<InteractiveScreen>> finding =
                 new FutureTask<>(() -> InteractiveScreen.open(System.getenv()));
         inBackground(finding);
         try {
-            Places places = Places.ofThisUser();
-            Book book = Book.in(places.home());
+            Places usual = Places.ofThisUser();
+            Book book = Book.of(usual, course);
+            Places places = book.course().isPresent()
+                    ? usual.forCourse(book.course().get().name())
+                    : usual;
             book.lesson(book.syllabus().first()); // read ahead
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = found(finding);

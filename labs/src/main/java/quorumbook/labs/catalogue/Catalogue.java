@@ -4,19 +4,24 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
-import quorumbook.labs.kafka.Acks;
-import quorumbook.labs.kafka.ControllerElection;
-import quorumbook.labs.kafka.NMinusOne;
-import quorumbook.labs.kafka.TopicsAndOrder;
-import quorumbook.labs.zookeeper.CompareAndSet;
-import quorumbook.labs.zookeeper.FirstStart;
-import quorumbook.labs.zookeeper.Install;
-import quorumbook.labs.zookeeper.LaterElection;
-import quorumbook.labs.zookeeper.Lock;
-import quorumbook.labs.zookeeper.NodeKinds;
-import quorumbook.labs.zookeeper.OneShotWatches;
-import quorumbook.labs.zookeeper.SessionsAndExpiry;
-import quorumbook.labs.zookeeper.Tree;
+import quorumbook.labs.kafka.acks.Acks;
+import quorumbook.labs.kafka.controllerelection.ControllerElection;
+import quorumbook.labs.kafka.nminusone.NMinusOne;
+import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
+import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
+import quorumbook.labs.zookeeper.configuration.Configuration;
+import quorumbook.labs.zookeeper.discovery.Discovery;
+import quorumbook.labs.zookeeper.firststart.FirstStart;
+import quorumbook.labs.zookeeper.install.Install;
+import quorumbook.labs.zookeeper.laterelection.LaterElection;
+import quorumbook.labs.zookeeper.loadbalancing.LoadBalancing;
+import quorumbook.labs.zookeeper.lock.Lock;
+import quorumbook.labs.zookeeper.membership.Membership;
+import quorumbook.labs.zookeeper.naming.Naming;
+import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
+import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
+import quorumbook.labs.zookeeper.sessions.SessionsAndExpiry;
+import quorumbook.labs.zookeeper.tree.Tree;
 
 /** Every lab there is, written down: what is not in this list does not exist. */
 public final class Catalogue {
@@ -30,6 +35,11 @@ public final class Catalogue {
             new FirstStart(),
             new LaterElection(),
             new Lock(),
+            new Naming(),
+            new Configuration(),
+            new Membership(),
+            new Discovery(),
+            new LoadBalancing(),
             new TopicsAndOrder(),
             new ControllerElection(),
             new NMinusOne(),

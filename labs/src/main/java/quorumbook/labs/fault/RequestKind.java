@@ -14,6 +14,10 @@ public enum RequestKind {
     /** With what the server knows of the znode itself, or without. */
     GET_CHILDREN(8, 12),
     MULTI(14),
+    /** Any request that reads a znode: exists, get data, get children. */
+    READ(3, 4, 8, 12, 22),
+    /** Any request that changes a znode. */
+    WRITE(1, 2, 5, 14, 15, 19, 21),
     /** Kafka's, by their api keys (org.apache.kafka.common.protocol.ApiKeys). */
     PRODUCE(0),
     OFFSET_COMMIT(8),

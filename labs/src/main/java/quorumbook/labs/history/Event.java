@@ -196,6 +196,32 @@ public sealed interface Event {
     /** One copy of a partition; what could not be found out is empty. */
     record Replica(int broker, boolean inSync, OptionalLong logEnd, OptionalLong highWatermark) {}
 
+    /** A trial began a part of its scenario. */
+    record Phase(Instant at, String name) implements Event {}
+
+    /** The learner's program called {@code report(what, value)}. */
+    record Reported(Instant at, String worker, String what, String value) implements Event {}
+
+    /**
+     * A call of the learner's method ended, or the trial stopped waiting for it.
+     *
+     * @param value the result, the exception, or how the JVM ended
+     */
+    record Called(Instant at, String worker, String method, CallEnd end, String value, Optional<Waited> timeout)
+            implements Event {}
+
+    /** How a call ended. */
+    enum CallEnd {
+        RETURNED,
+        THREW,
+        EXITED,
+        TIMED_OUT
+    }
+
+    /** A trial compared a worker's result or report, which {@code subject} names, with the expected value. */
+    record Awaited(Instant at, String worker, String subject, String expected, String actual, Optional<Waited> timeout)
+            implements Event {}
+
     /** A line of a kept history that we do not understand, so that nobody takes the history for the whole of it. */
     record Unread(Instant at, String kind, String line) implements Event {}
 }

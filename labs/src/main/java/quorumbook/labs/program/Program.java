@@ -13,6 +13,15 @@ public interface Program extends AutoCloseable {
     /** How its call has ended; empty while it runs. */
     Optional<End> end();
 
+    /**
+     * Begins another call in the same JVM, once the previous one has ended. {@link #end} is about this call from now on.
+     *
+     * @throws NotRunnableException if the learner has defined nothing that can be called so
+     */
+    default void call(String java) throws NotRunnableException {
+        throw new NotRunnableException("this program can be called only once");
+    }
+
     /** Waits for its end, at most so long. */
     Optional<End> awaitEnd(Duration patience) throws InterruptedException;
 

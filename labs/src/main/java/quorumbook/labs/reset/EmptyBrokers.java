@@ -10,12 +10,15 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -170,6 +173,7 @@ final class EmptyBrokers {
     }
 
     static void dropTopics(Admin admin, Set<String> learners) throws ExecutionException, InterruptedException {
+        dropTopicSettings(admin, learners);
         for (KafkaFuture<Void> deletion :
                 admin.deleteTopics(learners).topicNameValues().values()) {
             try {
@@ -179,6 +183,31 @@ final class EmptyBrokers {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw e;
                 }
+            }
+        }
+    }
+
+    /**
+     * A restarted broker that replays a topic's creation and deletion together keeps its settings (Kafka 4.3.1,
+     * ConfigurationsDelta), and applies them to the next topic of that name. It does replay their explicit removal.
+     */
+    private static void dropTopicSettings(Admin admin, Set<String> topics) throws InterruptedException {
+        List<ConfigResource> resources = topics.stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
+        for (var described : admin.describeConfigs(resources).values().entrySet()) {
+            try {
+                List<AlterConfigOp> removals = described.getValue().get().entries().stream()
+                        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                        .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.DELETE))
+                        .toList();
+                if (!removals.isEmpty()) {
+                    admin.incrementalAlterConfigs(Map.of(described.getKey(), removals))
+                            .all()
+                            .get();
+                }
+            } catch (ExecutionException e) {
+                // The topic is gone already, or its deletion below fails for the same reason.
             }
         }
     }

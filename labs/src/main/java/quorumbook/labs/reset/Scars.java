@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
@@ -38,7 +39,7 @@ final class Scars {
             "reachable as before",
             "made to forget a session");
 
-    private static final Set<String> ENDS_AND_STARTS = Set.of("killed", "stopped", "started", "restarted");
+    private static final Set<Verb> ENDS_AND_STARTS = Set.of(Verb.KILLED, Verb.STOPPED, Verb.STARTED, Verb.RESTARTED);
 
     private Scars() {}
 
@@ -57,7 +58,7 @@ final class Scars {
     static Optional<String> beyondEndedBrokers(Bench bench) {
         return unproved(bench.history())
                 .or(() -> lasting(
-                        bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(proof.verb())))
+                        bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(Verb.of(proof))))
                 .or(() -> down(bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
     }
 

@@ -53,7 +53,7 @@ class HistoryFileTest {
         HistoryFile.Kept kept = HistoryFile.read(first);
 
         assertThat(kept.complaints()).isEmpty();
-        assertThat(kept.history()).isEqualTo(Samples.everyKind());
+        assertThat(kept.history()).isEqualTo(Samples.released());
     }
 
     @Test
@@ -78,7 +78,7 @@ class HistoryFileTest {
         HistoryFile.Kept kept = HistoryFile.read(file);
 
         assertThat(kept.history()).isEqualTo(Samples.everyKind());
-        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":31: torn off");
+        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":35: torn off");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package quorumbook.labs.history;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Zxid;
 
-/** One event of every kind, as version 1 wrote them. */
+/** One event of every kind. */
 final class Samples {
     static final Instant NOON = Instant.parse("2026-11-22T12:00:00.123456Z");
     static final Given GIVEN = new Given(7, Map.of("root", "/shop-4f2a"));
@@ -26,6 +27,17 @@ final class Samples {
     private Samples() {}
 
     static History everyKind() {
+        Optional<Waited> timeout = Optional.of(new Waited(5000, 4000, 10, 2));
+        List<Event> events = new ArrayList<>(released().events());
+        events.add(new Event.Phase(NOON, "restart"));
+        events.add(new Event.Reported(NOON, "watcher 1", "value", "ü"));
+        events.add(new Event.Called(NOON, "watcher 1", "watch", Event.CallEnd.TIMED_OUT, "", timeout));
+        events.add(new Event.Awaited(NOON, "watcher 1", "value", "a", "b", Optional.empty()));
+        return new History(GIVEN, events);
+    }
+
+    /** The kinds that the first release wrote. */
+    static History released() {
         return new History(
                 GIVEN,
                 List.of(

@@ -40,7 +40,7 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.history.Given;
-import quorumbook.labs.kafka.TopicsAndOrder;
+import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.observe.Role;

@@ -11,7 +11,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.kafka.NMinusOne;
+import quorumbook.labs.kafka.nminusone.NMinusOne;
 
 /** Brokers die one by one and come back, twice in one attempt. */
 class NMinusOneIT {

@@ -45,8 +45,8 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.reset.Cleanness;
 import quorumbook.labs.reset.Reset;
-import quorumbook.labs.zookeeper.NodeKinds;
-import quorumbook.labs.zookeeper.Tree;
+import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
+import quorumbook.labs.zookeeper.tree.Tree;
 
 /** The ZooKeeper exercises on a real server, played with a client of the learner's; between two tests it is reset. */
 class ZooKeeperLabsIT {

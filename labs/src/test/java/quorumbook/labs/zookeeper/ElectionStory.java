@@ -19,22 +19,22 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Zxid;
 
 /** Writes the history of an ensemble by hand, as a lab would have noted it. */
-final class ElectionStory {
+public final class ElectionStory {
     private final Given given;
     private final List<Event> events = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
-    ElectionStory(Given given) {
+    public ElectionStory(Given given) {
         this.given = given;
     }
 
     /** What follows happens a second later. */
-    ElectionStory later() {
+    public ElectionStory later() {
         now = now.plusSeconds(1);
         return this;
     }
 
-    ElectionStory done(String verb, int... servers) {
+    public ElectionStory done(String verb, int... servers) {
         for (int server : servers) {
             events.add(new Event.Done(now, new Proof(NodeId.zk(server), verb, now, List.of("seen"))));
         }
@@ -42,42 +42,42 @@ final class ElectionStory {
     }
 
     /** An answer, and what zk1, zk2, … did when it was sealed. */
-    ElectionStory sealed(String question, String answer, String words) {
+    public ElectionStory sealed(String question, String answer, String words) {
         Map<String, String> situation = new LinkedHashMap<>();
         int server = 0;
         for (String word : words.split(" ")) {
             server++;
             situation.put("zk" + server, word);
         }
-        situation.put(EnsembleLook.SETTLED, "true");
+        situation.put("settled", "true");
         events.add(new Event.Predicted(now, question, answer, situation));
         return this;
     }
 
     /** An answer that was sealed when the latest epoch of any server was that one. */
-    ElectionStory sealedIn(long epoch, String question, String answer) {
-        events.add(new Event.Predicted(now, question, answer, Map.of(LaterSteps.EPOCH, Long.toString(epoch))));
+    public ElectionStory sealedIn(long epoch, String question, String answer) {
+        events.add(new Event.Predicted(now, question, answer, Map.of("latest epoch", Long.toString(epoch))));
         return this;
     }
 
     /** An answer that was sealed while the servers were still at it. */
-    ElectionStory sealedUnsettled(String question, String answer) {
-        events.add(new Event.Predicted(now, question, answer, Map.of(EnsembleLook.SETTLED, "false")));
+    public ElectionStory sealedUnsettled(String question, String answer) {
+        events.add(new Event.Predicted(now, question, answer, Map.of("settled", "false")));
         return this;
     }
 
     /** What zk1, zk2, … do at the check. */
-    ElectionStory seen(String words) {
+    public ElectionStory seen(String words) {
         return seen(words, true);
     }
 
-    ElectionStory seen(String words, boolean settled) {
+    public ElectionStory seen(String words, boolean settled) {
         List<ServerSight> servers = new ArrayList<>();
         for (String word : words.split(" ")) {
             servers.add(sight(NodeId.zk(servers.size() + 1), word));
         }
         events.add(new Event.Observed(now, new Observation(now, servers)));
-        return noted(EnsembleLook.SETTLED, Boolean.toString(settled));
+        return noted("settled", Boolean.toString(settled));
     }
 
     private static ServerSight sight(NodeId node, String word) {
@@ -95,37 +95,37 @@ final class ElectionStory {
     }
 
     /** A vote of a server for itself. */
-    ElectionStory voted(int server, long epoch, long zxid) {
+    public ElectionStory voted(int server, long epoch, long zxid) {
         events.add(new Event.Voted(now, NodeId.zk(server), 1, server, Zxid.of(zxid), epoch));
         return this;
     }
 
     /** A server was in step with the leader of that epoch. */
-    ElectionStory joined(int server, long epoch) {
-        return noted(EnsembleLook.joinedBy(NodeId.zk(server)), Long.toString(epoch));
+    public ElectionStory joined(int server, long epoch) {
+        return noted("epoch joined by " + NodeId.zk(server), Long.toString(epoch));
     }
 
-    ElectionStory led(int server, long epoch) {
+    public ElectionStory led(int server, long epoch) {
         events.add(new Event.Led(now, "ensemble", NodeId.zk(server), epoch));
         return this;
     }
 
-    ElectionStory noted(String name, String value) {
+    public ElectionStory noted(String name, String value) {
         events.add(new Event.Noted(now, name, value));
         return this;
     }
 
-    ElectionStory event(Event event) {
+    public ElectionStory event(Event event) {
         events.add(event);
         return this;
     }
 
-    ElectionStory without(java.util.function.Predicate<Event> unwanted) {
+    public ElectionStory without(java.util.function.Predicate<Event> unwanted) {
         events.removeIf(unwanted);
         return this;
     }
 
-    History history() {
+    public History history() {
         return new History(given, events);
     }
 }

@@ -20,7 +20,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Jobs;
+import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 

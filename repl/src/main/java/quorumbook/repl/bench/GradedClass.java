@@ -17,21 +17,21 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Examiner;
-import quorumbook.repl.grade.Examining;
-import quorumbook.repl.grade.Grading;
-import quorumbook.repl.grade.Jobs;
-import quorumbook.repl.grade.Limits;
-import quorumbook.repl.grade.Paper;
-import quorumbook.repl.grade.Results;
-import quorumbook.repl.grade.Spent;
-import quorumbook.repl.grade.StoreLedger;
-import quorumbook.repl.grade.Tried;
-import quorumbook.repl.grade.WorkList;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Engine;
-import quorumbook.repl.result.Outcome;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.Tried;
+import quorumbook.repl.grading.run.WorkList;
+import quorumbook.repl.grading.store.Store;
 
 /**
  * A class of our answers, graded as {@code ./quorumbook grade --trust} does it: side by side, from

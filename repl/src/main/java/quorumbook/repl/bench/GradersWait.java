@@ -11,12 +11,12 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Examined;
-import quorumbook.repl.grade.Examining;
-import quorumbook.repl.grade.Jobs;
-import quorumbook.repl.grade.Paper;
-import quorumbook.repl.grade.Spent;
-import quorumbook.repl.grade.Stage;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.Stage;
 
 /**
  * How long a grader waits for servers, on average, where each submission spoils them. Each job starts two clusters when the night

@@ -12,9 +12,9 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Examined;
-import quorumbook.repl.grade.Examining;
-import quorumbook.repl.grade.Jobs;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Jobs;
 
 /**
  * A class that hands in the same exercise, graded as we do it, against each submission on a cluster of its own. The goal is

@@ -13,9 +13,9 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Jobs;
-import quorumbook.repl.grade.Paper;
-import quorumbook.repl.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Paper;
 
 /** A learner who hands in our answers to all exercises. */
 final class Mixed implements Contest {

@@ -21,8 +21,8 @@ import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.grade.Examined;
-import quorumbook.repl.grade.Examiner;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examiner;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -61,7 +61,7 @@ final class CheckCli implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Places folders = Places.ofThisUser();
-        Book book = Book.in(folders.home());
+        Book book = Quorumbook.book(spec);
         LessonId id = Exercises.named(exercise, book, spec);
         String submission = submission();
         Screen screen = PlainScreen.ofStandardStreams();

@@ -12,9 +12,9 @@ import quorumbook.labs.Check;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
-import quorumbook.repl.rubric.Declared;
-import quorumbook.repl.rubric.Rubric;
-import quorumbook.repl.rubric.RubricException;
+import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.RubricException;
 
 /** Exercises by the names that were given on the command line. */
 final class Exercises {
@@ -31,6 +31,16 @@ final class Exercises {
 
     /** The one of that name, or wrong usage with a sentence that lists those there are. */
     static LessonId named(String name, Book book, CommandSpec spec) {
+        book.course().stream()
+                .flatMap(course -> course.labs().stream())
+                .map(lab -> LessonId.of(lab.id().toString()))
+                .filter(own -> (own.toString().equals(name) || own.name().equals(name))
+                        && book.syllabus().find(name).isEmpty())
+                .findFirst()
+                .ifPresent(own -> {
+                    throw Usage.wrong(
+                            spec, own + " is not in the course's syllabus.yaml. Add it to the lessons of a track.");
+                });
         LessonId id = book.syllabus()
                 .find(name)
                 .orElseThrow(() -> Usage.wrong(

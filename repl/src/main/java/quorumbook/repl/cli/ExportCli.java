@@ -1,17 +1,23 @@
 package quorumbook.repl.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import quorumbook.repl.classroom.Kit;
+import quorumbook.labs.cluster.Folders;
+import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.export.Kit;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.terminal.PlainScreen;
@@ -46,7 +52,11 @@ final class ExportCli implements Callable<Integer> {
                         spec,
                         "There is nothing to export for '" + system + "'; there are " + String.join(", ", Kit.names())
                                 + "."));
-        List<Path> present = kit.presentIn(folder);
+        Book book = Quorumbook.book(spec);
+        Optional<CourseFolder> course = book.course();
+        Optional<Path> copy = course.flatMap(any -> kit.courseFolder()).map(folder::resolve);
+        List<Path> present = Stream.concat(kit.presentIn(folder).stream(), copy.filter(Files::exists).stream())
+                .toList();
         if (!present.isEmpty() && !force) {
             throw Usage.wrong(
                     spec,
@@ -54,17 +64,36 @@ final class ExportCli implements Callable<Integer> {
                             + present.stream().map(Path::toString).collect(Collectors.joining(", "))
                             + ". Nothing was written; choose another folder, or write over it with --force.");
         }
-        List<Path> written = written(kit);
+        List<Path> written = written(kit, course.isPresent() ? Exercises.ids(Exercises.all(book)) : List.of());
         Page.Writing page = Page.writing();
         written.forEach(file -> page.line(Span.code(file.toString())));
+        course.ifPresent(
+                own -> page.line(
+                        copy.map(target -> Span.code(copied(own, target).toString()))
+                                .orElse(
+                                        Span.warning(
+                                                "The course was not copied, because learners can change their repository. Put it in a git repository of its own, and set course_repository in course.conf.sh."))));
         page.line(Span.plain("Read " + written.get(written.size() - 1) + " next."));
         PlainScreen.ofStandardStreams().show(page.done());
         return 0;
     }
 
-    private List<Path> written(Kit kit) {
+    private Path copied(CourseFolder course, Path target) {
+        if (Files.exists(target) && CourseFolder.overlaps(course.root(), target)) {
+            throw Usage.wrong(spec, "The course is in %s itself. Export to another folder.".formatted(target));
+        }
         try {
-            return kit.write(folder);
+            Folders.delete(target);
+            course.copyTo(target);
+            return target;
+        } catch (IOException e) {
+            throw Usage.wrong(spec, "Cannot copy the course to %s (%s).".formatted(target, e));
+        }
+    }
+
+    private List<Path> written(Kit kit, List<String> exercises) {
+        try {
+            return kit.write(folder, exercises);
         } catch (IOException e) {
             throw Usage.wrong(
                     spec, "Cannot write to " + folder + " (" + e + "). Name a folder that can be made or written to.");

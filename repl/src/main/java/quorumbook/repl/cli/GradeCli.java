@@ -1,6 +1,7 @@
 package quorumbook.repl.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,32 +19,33 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.format.Format;
-import quorumbook.repl.format.Formats;
-import quorumbook.repl.grade.AfterAnOutage;
-import quorumbook.repl.grade.Examiner;
-import quorumbook.repl.grade.Grading;
-import quorumbook.repl.grade.Jobs;
-import quorumbook.repl.grade.Limits;
-import quorumbook.repl.grade.Marks;
-import quorumbook.repl.grade.Results;
-import quorumbook.repl.grade.Roll;
-import quorumbook.repl.grade.Spent;
-import quorumbook.repl.grade.StoreLedger;
-import quorumbook.repl.grade.Summary;
-import quorumbook.repl.grade.WorkList;
-import quorumbook.repl.intake.Intake;
-import quorumbook.repl.intake.Intakes;
+import quorumbook.repl.grading.format.Format;
+import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.AfterAnOutage;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Marks;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Roll;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.Summary;
+import quorumbook.repl.grading.run.WorkList;
+import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Outcome;
-import quorumbook.repl.rubric.Rubric;
-import quorumbook.repl.store.Store;
 import quorumbook.repl.terminal.ProgressScreen;
 
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
@@ -138,7 +140,8 @@ final class GradeCli implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Places folders = Places.ofThisUser();
-        Book book = Book.in(folders.home());
+        Quorumbook.course(spec).ifPresent(this::requireApartFromSubmissions);
+        Book book = Quorumbook.book(spec);
         List<LessonId> wanted = Exercises.named(exercises, book, spec);
         List<Format> written = formats();
         Rubric points = Exercises.rubric(rubric, book, spec);
@@ -155,7 +158,7 @@ final class GradeCli implements Callable<Integer> {
             warn(remarks, screen);
             program.sweep(screen);
             sandbox.require(program, screen);
-            Results results = new Results(book, Engines.of(program, sandbox.word()), Clock.systemUTC());
+            Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
             Roll roll = Roll.of(intakes.learners(), wanted, RunSeed.in(out, store, seed), book, results);
             List<AttemptResult> before = store.all();
             warn(roll.shared(before), screen);
@@ -165,6 +168,18 @@ final class GradeCli implements Callable<Integer> {
             return all.isPresent()
                     ? finish(all.get(), new GradeOutputs(out, store, book, written, points), kept, screen)
                     : STOPPED;
+        }
+    }
+
+    /** A course is compiled and run without a sandbox, so no learner may be able to put a file into it. */
+    private void requireApartFromSubmissions(Path course) {
+        for (Path submission : submissions) {
+            if (Files.exists(submission) && Files.exists(course) && CourseFolder.overlaps(course, submission)) {
+                throw Usage.wrong(
+                        spec,
+                        "The course %s and the submissions in %s are inside one another. A course is never loaded from a submission; move one of them."
+                                .formatted(course, submission));
+            }
         }
     }
 

@@ -11,15 +11,15 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
-import quorumbook.repl.format.Format;
-import quorumbook.repl.grade.VerdictTable;
-import quorumbook.repl.report.KnownMistakes;
-import quorumbook.repl.report.ReportPages;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.rubric.Rubric;
-import quorumbook.repl.rubric.Scored;
-import quorumbook.repl.store.Receipt;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.format.Format;
+import quorumbook.repl.grading.report.KnownMistakes;
+import quorumbook.repl.grading.report.ReportPages;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.VerdictTable;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.Store;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
 record GradeOutputs(Path out, Store store, Book book, List<Format> formats, Rubric rubric) {
@@ -41,8 +41,16 @@ record GradeOutputs(Path out, Store store, Book book, List<Format> formats, Rubr
 
     private Path pages(List<Scored> results) throws IOException {
         Path answers = Places.ofThisUser().home().resolve("answers");
-        List<Path> pages =
-                ReportPages.write(out, results, this::history, known(answers), Exercises.ids(Exercises.all(book)));
+        Optional<KnownMistakes> own =
+                book.course().flatMap(course -> known(course.root().resolve("answers")));
+        List<Path> pages = ReportPages.write(
+                out,
+                results,
+                this::history,
+                known(answers)
+                        .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
+                        .or(() -> own),
+                Exercises.ids(Exercises.all(book)));
         Leftovers.remove(out.resolve(ReportPages.LEARNERS), pages.subList(1, pages.size()));
         return pages.get(0);
     }

@@ -2,13 +2,13 @@ package quorumbook.repl.cli;
 
 import java.time.Duration;
 import java.util.Locale;
-import quorumbook.repl.grade.Course;
-import quorumbook.repl.grade.Grading;
-import quorumbook.repl.grade.Summary;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.Summary;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Outcome;
 import quorumbook.repl.terminal.ProgressScreen;
 
 /** Shows how the grading goes: a line that changes where somebody watches, else a line now and then. Guarded by itself. */

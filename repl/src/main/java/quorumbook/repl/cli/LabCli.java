@@ -9,7 +9,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
-import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Clusters;
@@ -44,11 +43,11 @@ final class LabCli implements Callable<Integer> {
     public Integer call() throws Exception {
         PlainScreen screen = PlainScreen.ofStandardStreams();
         if (exercise.isEmpty()) {
-            screen.show(list());
+            screen.show(list(Quorumbook.book(spec)));
             return 0;
         }
         Places folders = Places.ofThisUser();
-        Book book = Book.in(folders.home());
+        Book book = Quorumbook.book(spec);
         Lab lab = book.lab(Exercises.named(exercise.get(), book, spec)).orElseThrow();
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
@@ -61,9 +60,10 @@ final class LabCli implements Callable<Integer> {
         }
     }
 
-    private static Page list() {
+    private static Page list(Book book) {
         Page.Writing page = Page.writing();
-        List<List<Span>> rows = Catalogue.labs().stream()
+        List<List<Span>> rows = Exercises.all(book).stream()
+                .map(id -> book.lab(id).orElseThrow())
                 .map(lab -> List.of(
                         Span.code(lab.id().toString()), Span.plain(lab.cluster().describe())))
                 .toList();

@@ -15,10 +15,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Jobs;
+import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.prove.Answer;
@@ -53,7 +55,7 @@ final class ProveCli implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "EXERCISE",
             completionCandidates = Exercises.Names.class,
-            description = "Such as zookeeper/tree; tree alone will do. Default: all.")
+            description = "Such as zookeeper/tree; tree alone will do. Default: all; with --course, its own.")
     private List<String> exercises = new ArrayList<>();
 
     @Option(
@@ -93,14 +95,23 @@ final class ProveCli implements Callable<Integer> {
     public Integer call() {
         requireFittingOptions();
         Places places = Places.ofThisUser();
-        Book book = Book.in(places.home());
-        Recordings recordings = Recordings.ofProject(places.home());
+        Book book = Quorumbook.book(spec);
+        Recordings recordings = Recordings.of(places.home(), book.course());
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
-        List<Answer> answers = selected(places.home().resolve("answers"), book).stream()
-                .filter(answer -> !staleOnly || recordings.replay(answer).status() == ProofResult.Status.STALE)
-                .toList();
+        List<Answer> answers =
+                selected(
+                                book.course()
+                                        .map(CourseFolder::root)
+                                        .orElse(places.home())
+                                        .resolve("answers"),
+                                book)
+                        .stream()
+                        .filter(answer ->
+                                !staleOnly || recordings.replay(answer).status() == ProofResult.Status.STALE)
+                        .toList();
         if (answers.isEmpty()) {
-            screen.show(Page.of(Span.plain("All recordings are current.")));
+            screen.show(Page.of(
+                    Span.plain(staleOnly ? "All recordings are current." : "The course has no exercises of its own.")));
             return 0;
         }
         ProofOutput output = new ProofOutput();
@@ -130,11 +141,12 @@ final class ProveCli implements Callable<Integer> {
         if (!Files.isDirectory(root)) {
             throw Usage.wrong(spec, "This copy has no answers to prove: there is no folder " + root + ".");
         }
-        AnswerFolder folder = new AnswerFolder(root, book);
         List<Answer> all = new ArrayList<>();
         try {
-            Exercises.named(exercises, book, spec)
-                    .forEach(id -> all.addAll(folder.answers(book.lab(id).orElseThrow())));
+            Exercises.named(exercises, book, spec).stream()
+                    .filter(id -> isSelected(id, book))
+                    .forEach(id -> all.addAll(new AnswerFolder(book.answers(id), book)
+                            .answers(book.lab(id).orElseThrow())));
         } catch (ProofException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }
@@ -149,6 +161,12 @@ final class ProveCli implements Callable<Integer> {
         return all.stream()
                 .filter(answer -> names.isEmpty() || names.contains(answer.name()))
                 .toList();
+    }
+
+    /** A course's built-in exercises are proved already, so they run only if they are named. */
+    private boolean isSelected(LessonId id, Book book) {
+        return !exercises.isEmpty()
+                || book.course().map(own -> own.lab(id).isPresent()).orElse(true);
     }
 
     private ProofResult replayed(Answer answer, Recordings recordings) {

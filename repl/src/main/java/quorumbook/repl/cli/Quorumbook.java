@@ -1,18 +1,24 @@
 package quorumbook.repl.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.UnmatchedArgumentException;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonException;
+import quorumbook.repl.course.CourseException;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.desk.Places;
+import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.prove.ProofException;
-import quorumbook.repl.store.StoreException;
 import quorumbook.repl.terminal.PlainScreen;
 
 /** The command line: without a sub-command it opens the prompt. */
@@ -28,6 +34,7 @@ import quorumbook.repl.terminal.PlainScreen;
             ReplayCli.class,
             ExportCli.class,
             ProveCli.class,
+            NewCli.class,
             DoctorCli.class,
             LabCli.class,
             BenchCli.class,
@@ -42,17 +49,34 @@ public final class Quorumbook implements Callable<Integer> {
     static final int USAGE = 3;
     static final int TROUBLE = 4;
 
-    private final Function<RuntimeChoice, Integer> prompt;
+    private final BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt;
 
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
 
-    private Quorumbook(Function<RuntimeChoice, Integer> prompt) {
+    @Option(
+            names = "--course",
+            paramLabel = "DIR",
+            scope = CommandLine.ScopeType.INHERIT,
+            description = "Use the course in this folder instead of the built-in one. Its Java runs with your rights.")
+    private Optional<Path> course = Optional.empty();
+
+    /** The folder that {@code --course} names, before or after the sub-command. */
+    static Optional<Path> course(CommandLine.Model.CommandSpec spec) {
+        return ((Quorumbook) spec.root().userObject()).course;
+    }
+
+    /** The course that the command line asks for. */
+    static Book book(CommandLine.Model.CommandSpec spec) {
+        return Book.of(Places.ofThisUser(), course(spec));
+    }
+
+    private Quorumbook(BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt) {
         this.prompt = prompt;
     }
 
     /** Runs the command line and returns the exit code; {@code prompt} is what runs without a sub-command. */
-    public static int run(String[] arguments, Function<RuntimeChoice, Integer> prompt) {
+    public static int run(String[] arguments, BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt) {
         PlainScreen screen = PlainScreen.ofStandardStreams();
         CommandLine line = line(prompt);
         line.setOut(new PrintWriter(new ScreenWriter(screen, Screen.Stream.OUT), true));
@@ -67,14 +91,14 @@ public final class Quorumbook implements Callable<Integer> {
         });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println(sentence(failure));
-            return TROUBLE;
+            return failure instanceof CourseException ? USAGE : TROUBLE;
         });
         // For a failure that neither handler gets; picocli's own code for it is 1.
         line.setExitCodeExceptionMapper(failure -> TROUBLE);
         return line.execute(arguments);
     }
 
-    static CommandLine line(Function<RuntimeChoice, Integer> prompt) {
+    static CommandLine line(BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt) {
         CommandLine line = new CommandLine(new Quorumbook(prompt));
         // Their --help offers --version as well.
         line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
@@ -86,12 +110,13 @@ public final class Quorumbook implements Callable<Integer> {
                         || failure instanceof LessonException
                         || failure instanceof StoreException
                         || failure instanceof ProofException
+                        || failure instanceof CourseException
                 ? String.valueOf(failure.getMessage())
                 : "That went wrong on our side: " + failure + ". Please report it.";
     }
 
     @Override
     public Integer call() {
-        return prompt.apply(runtime.choice());
+        return prompt.apply(runtime.choice(), course);
     }
 }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import quorumbook.repl.intake.Intake;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.store.Store;
 
 /**
  * What was said before anything was judged: by the morning it has left the screen, and who is {@code ana@monday} with it. A

@@ -14,23 +14,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
-import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
-import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Verdicts;
+import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Examiner;
-import quorumbook.repl.grade.Limits;
-import quorumbook.repl.grade.Replay;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Replay;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.store.Receipt;
-import quorumbook.repl.store.StoreException;
 import quorumbook.repl.terminal.PlainScreen;
 
 /** Judges an attempt again that was graded before: for an appeal, or after a check was corrected. */
@@ -82,12 +81,18 @@ final class ReplayCli implements Callable<Integer> {
     }
 
     private int compared(Receipt kept, Screen screen) throws Exception {
-        Optional<Lab> lab = Catalogue.find(LabId.of(kept.result().exercise()));
+        Book book = Quorumbook.book(spec);
+        Optional<Lab> lab = book.lab(LessonId.of(kept.result().exercise()));
+        Optional<String> course = kept.result().engine().course();
         if (lab.isEmpty()) {
             throw Usage.wrong(
-                    spec, "This version has no exercise " + kept.result().exercise() + ".");
+                    spec,
+                    "This version has no exercise " + kept.result().exercise()
+                            + (course.isPresent()
+                                    ? ". It was graded with a course; name that with --course DIR."
+                                    : "."));
         }
-        Optional<Report> report = run ? again(kept, screen) : judged(kept, lab.get());
+        Optional<Report> report = run ? again(kept, book, screen) : judged(kept, lab.get());
         if (report.isEmpty()) {
             String why = kept.result().trouble().orElse("the attempt came to no check");
             screen.show(Page.of(
@@ -106,6 +111,9 @@ final class ReplayCli implements Callable<Integer> {
                 + kept.result().seed() + ", judged first by "
                 + kept.result().engine().version() + " at "
                 + kept.result().gradedAt().truncatedTo(ChronoUnit.SECONDS)));
+        if (book.course().isPresent() && !course.equals(book.course().map(CourseFolder::digest))) {
+            page.line(Span.warning("The course has changed since then."));
+        }
         changes.forEach(change -> page.line(Span.bad(change)));
         screen.show(
                 page.line(changes.isEmpty() ? Span.good("The same verdicts.") : Span.bad("Other verdicts than before."))
@@ -120,12 +128,11 @@ final class ReplayCli implements Callable<Integer> {
                         Report.of(lab, HistoryFile.read(kept.history().get()).history()));
     }
 
-    private Optional<Report> again(Receipt kept, Screen screen) throws InterruptedException {
+    private Optional<Report> again(Receipt kept, Book book, Screen screen) throws InterruptedException {
         if (kept.submission().isEmpty()) {
             return Optional.empty();
         }
         Places folders = Places.ofThisUser();
-        Book book = Book.in(folders.home());
         LessonId exercise = LessonId.of(kept.result().exercise());
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);

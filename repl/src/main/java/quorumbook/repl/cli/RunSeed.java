@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.store.Store;
 
 /** The seed of a whole run, kept in its output folder: who goes on from there gives everybody the same values again. */
 final class RunSeed {

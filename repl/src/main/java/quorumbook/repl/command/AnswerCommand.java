@@ -25,6 +25,9 @@ final class AnswerCommand implements Command {
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
+        if (!desk.book().syllabus().showsAnswers()) {
+            return Reply.refused("/answer is turned off in this course. /hint helps.");
+        }
         Optional<String> answer = desk.book().answer(desk.lesson().id());
         if (answer.isEmpty()) {
             return Reply.refused("There is no answer to this lesson here. /hint helps; /skip goes on without.");

@@ -1,7 +1,9 @@
 package quorumbook.repl.command;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.repl.desk.Desk;
@@ -20,7 +22,7 @@ final class CheckCommand implements Command {
 
     @Override
     public String usage() {
-        return "/check";
+        return "/check [details]";
     }
 
     @Override
@@ -30,10 +32,15 @@ final class CheckCommand implements Command {
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
+        boolean details = words.first().equals("details");
+        if (details && desk.latestReport().isPresent()) {
+            Report latest = desk.latestReport().orElseThrow();
+            return Reply.done(Verdicts.page(latest, moments(desk, latest)));
+        }
         Report report = desk.check();
-        boolean pointed =
-                report.judged().stream().anyMatch(each -> !report.evidence(each).isEmpty());
-        Page page = pointed ? pointed(desk, report) : Verdicts.page(report);
+        Page page = details || !desk.screen().isAttended()
+                ? Verdicts.page(report, moments(desk, report))
+                : Verdicts.brief(report, moments(desk, report));
         // Empty if an untrusted submission is being graded, or the exercise was solved from elsewhere.
         Optional<String> solution = desk.languages().areTrusted() ? Submission.ofWork(desk) : Optional.empty();
         if (solution.isPresent()) {
@@ -57,16 +64,18 @@ final class CheckCommand implements Command {
         }
     }
 
-    /** The page with the moments of the timeline in which a claim broke. */
-    private static Page pointed(Desk desk, Report report) throws InterruptedException {
+    /** The moments of the timeline in which a claim broke. The timeline is built only if a check points to one. */
+    private static Function<Report.Judged, List<Integer>> moments(Desk desk, Report report)
+            throws InterruptedException {
+        if (report.judged().stream().allMatch(each -> report.evidence(each).isEmpty())) {
+            return judged -> List.of();
+        }
         Timeline timeline = Timelines.of(desk);
-        return Verdicts.page(
-                report,
-                judged -> report.evidence(judged).stream()
-                        .flatMap(event -> timeline.momentOf(event).stream())
-                        .map(Moment::number)
-                        .distinct()
-                        .sorted()
-                        .toList());
+        return judged -> report.evidence(judged).stream()
+                .flatMap(event -> timeline.momentOf(event).stream())
+                .map(Moment::number)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

@@ -37,7 +37,11 @@ final class EditCommand implements Command {
             return draft(desk);
         }
         Path file = words.path();
-        return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
+        return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : starter(desk);
+    }
+
+    private static String starter(Desk desk) {
+        return desk.book().starter(desk.lesson().id()).orElse("");
     }
 
     /** The text of this lesson's last edit, with its comments and layout, and what was defined since. */
@@ -46,7 +50,8 @@ final class EditCommand implements Command {
         List<String> newer = desk.definitions().stream()
                 .filter(each -> !draft.definitions().contains(each))
                 .toList();
-        return draft.text() + InputReader.write(newer);
+        String text = draft.text() + InputReader.write(newer);
+        return text.isBlank() ? starter(desk) : text;
     }
 
     /** Leaves out what has run, so that the next edit does not run it again. Definitions and Java with errors stay. */

@@ -33,7 +33,7 @@ final class HintCommand implements Command {
     public Reply run(Desk desk, Words words) throws Exception {
         Optional<String> check = desk.latestReport()
                 .map(HintCommand::firstFailed)
-                .orElseGet(() -> desk.lab().checks().stream()
+                .orElseGet(() -> desk.exercise().checks().stream()
                         .filter(each -> !each.isSafety())
                         .map(Check::id)
                         .findFirst());

@@ -50,7 +50,7 @@ final class SubmitCommand implements Command {
         Path folder = words.isEmpty() ? FOLDER : words.path();
         Map<LessonId, String> submissions = submissions(desk, folder);
         if (submissions.isEmpty()) {
-            desk.lab(); // says what to do where there is none
+            desk.exercise(); // says what to do where there is none
             return Reply.refused("You have typed nothing in this attempt. Solve the exercise, then /submit writes it.");
         }
         Page.Writing page = Page.writing();
@@ -104,7 +104,7 @@ final class SubmitCommand implements Command {
     }
 
     private static Optional<String> typed(Desk desk) throws InterruptedException {
-        return desk.hasLab() ? Submission.ofWork(desk) : Optional.empty();
+        return desk.hasExercise() ? Submission.ofWork(desk) : Optional.empty();
     }
 
     private static Path file(Path folder, LessonId exercise) {

@@ -1,6 +1,7 @@
 package quorumbook.repl.command;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.Report;
@@ -27,6 +28,41 @@ public final class Verdicts {
                 .gap()
                 .page(closing(report))
                 .done();
+    }
+
+    /**
+     * For the prompt, where it must fit on the screen: the first problem in full, and every other check on one line. Checks that
+     * were skipped are only counted.
+     */
+    static Page brief(Report report, Function<Judged, List<Integer>> moments) {
+        Page.Writing page = Page.writing();
+        Optional<Judged> first = report.judged().stream()
+                .filter(each ->
+                        each.verdict().outcome() == report.outcome() && report.outcome() != Verdict.Outcome.PASS)
+                .findFirst();
+        int skipped = 0;
+        boolean shortened = false;
+        for (Judged judged : report.judged()) {
+            if (first.equals(Optional.of(judged))) {
+                claim(page, judged, Reasons.SAID);
+                where(page, moments.apply(judged));
+            } else if (judged.verdict() instanceof Verdict.Skipped) {
+                skipped++;
+            } else {
+                page.indented(
+                        2,
+                        mark(judged.verdict()),
+                        Span.plain(" " + judged.check().claim()));
+                shortened |= !(judged.verdict() instanceof Verdict.Pass);
+            }
+        }
+        if (skipped > 0) {
+            page.line(Span.faint("– %d more %s judged after that".formatted(skipped, skipped == 1 ? "is" : "are")));
+        }
+        if (shortened) {
+            page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
+        }
+        return page.gap().page(closing(report)).done();
     }
 
     /** The claims and the outcome, for who has no prompt at which to go on. */

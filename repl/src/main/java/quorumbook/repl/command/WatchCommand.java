@@ -43,7 +43,7 @@ final class WatchCommand implements Command {
         if (words.isEmpty()) {
             return Reply.refused("Which file? /watch my-answer.jsh");
         }
-        desk.lab(); // says what to do where there is none
+        desk.exercise(); // says what to do where there is none
         Path file = words.path();
         if (Files.isDirectory(file)) {
             return Reply.refused(file + " is a folder. /watch takes one file.");

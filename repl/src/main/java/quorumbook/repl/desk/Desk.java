@@ -125,7 +125,7 @@ public final class Desk implements AutoCloseable {
 
     /** Opens a lesson with the values of that seed. */
     public Page open(LessonId id, long seed, int step) {
-        Optional<Lab> lab = book.lab(id);
+        Optional<Lab> lab = book.servers(id);
         Lesson lesson = book.lesson(id);
         forget();
         attempts.leave();
@@ -195,6 +195,19 @@ public final class Desk implements AutoCloseable {
                 .map(Work::lab)
                 .orElseThrow(() -> new ClusterException(
                         "This lesson has no exercise and no servers. /next goes on; /lessons shows them all."));
+    }
+
+    /** Whether the open lesson has something to check. It may have servers without that. */
+    public boolean hasExercise() {
+        return hasLab() && !(lab() instanceof PracticeCluster);
+    }
+
+    /** Like {@link #lab}, but refuses a lesson that only has servers. */
+    public Lab exercise() {
+        if (lab() instanceof PracticeCluster) {
+            throw new ClusterException("This lesson has no exercise. /next goes on; /lessons shows them all.");
+        }
+        return lab();
     }
 
     /** The values of the attempt; none in a lesson without a lab. */
@@ -267,6 +280,7 @@ public final class Desk implements AutoCloseable {
 
     /** Judges the cluster as it is now. */
     public Report check() throws InterruptedException {
+        exercise();
         Attempt attempt = attempt();
         noteSessions();
         screen.busy("checking");

@@ -35,6 +35,11 @@ public record Places(Path home, Path data, Path state) {
                         .normalize());
     }
 
+    /** Each course keeps its own progress, since two courses may use the same lesson ids. */
+    public Places forCourse(String name) {
+        return new Places(home, data.resolve("courses").resolve(name), state);
+    }
+
     public Path journal() {
         return data.resolve("progress.journal");
     }

@@ -14,13 +14,16 @@ import quorumbook.repl.engine.Preload.Preloaded;
  * @param initializers give variables their first values, those that can have them there
  * @param invocations make the call
  */
-record Compiled(List<byte[]> definitions, List<byte[]> openings, List<byte[]> initializers, List<byte[]> invocations) {
+record Compiled(List<byte[]> definitions, List<Opening> openings, List<byte[]> initializers, List<byte[]> invocations) {
     Compiled {
         definitions = List.copyOf(definitions);
         openings = List.copyOf(openings);
         initializers = List.copyOf(initializers);
         invocations = List.copyOf(invocations);
     }
+
+    /** Gives a predefined variable its value, once in each JVM. */
+    record Opening(String variable, List<byte[]> invocations) {}
 
     static Compiled of(Shell session, List<byte[]> defined, List<Preloaded> mentioned, String call)
             throws NotRunnableException {
@@ -30,11 +33,11 @@ record Compiled(List<byte[]> definitions, List<byte[]> openings, List<byte[]> in
             throw new NotRunnableException(unfinished.get());
         }
         List<byte[]> definitions = new ArrayList<>(defined);
-        List<byte[]> openings = new ArrayList<>();
+        List<Opening> openings = new ArrayList<>();
         for (Preloaded each : mentioned) {
             Capture opening = session.capture(each.opening());
             definitions.addAll(opening.loads());
-            openings.addAll(opening.invocations());
+            openings.add(new Opening(each.name(), opening.invocations()));
         }
         definitions.addAll(called.loads());
         return new Compiled(definitions, openings, session.initializers(), called.invocations());

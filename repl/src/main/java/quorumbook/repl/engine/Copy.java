@@ -2,9 +2,13 @@ package quorumbook.repl.engine;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -19,6 +23,7 @@ import quorumbook.agent.Text;
 import quorumbook.agent.Thrown;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Report;
 import quorumbook.repl.jvm.ChildJvm;
@@ -36,11 +41,22 @@ final class Copy implements Program {
     private final Clock clock;
     private final Consumer<Report> sink;
     private final Consumer<Copy> closed;
-    private final CompletableFuture<End> over = new CompletableFuture<>();
+    private final CallCompiler compiler;
+    // Used by one call at a time.
+    private final Set<ByteBuffer> defined = new HashSet<>();
+    private final Set<String> opened = new HashSet<>();
+    private volatile CompletableFuture<End> over = new CompletableFuture<>();
     private volatile boolean killed;
 
-    private Copy(String client, WarmJvm warm, Clock clock, Consumer<Report> sink, Consumer<Copy> closed) {
+    private Copy(
+            String client,
+            WarmJvm warm,
+            CallCompiler compiler,
+            Clock clock,
+            Consumer<Report> sink,
+            Consumer<Copy> closed) {
         this.client = client;
+        this.compiler = compiler;
         this.jvm = warm.jvm();
         this.overheard = warm.overheard();
         this.clock = clock;
@@ -51,20 +67,40 @@ final class Copy implements Program {
     /** Starts it on a thread of its own and returns at once. */
     static Copy start(
             String client, WarmJvm warm, Task task, Clock clock, Consumer<Report> sink, Consumer<Copy> closed) {
-        Copy copy = new Copy(client, warm, clock, sink, closed);
+        Copy copy = new Copy(client, warm, task.compiler(), clock, sink, closed);
         warm.overheard().reportsGoTo(copy::reported);
-        Thread thread = new Thread(() -> copy.run(task), "quorumbook-program " + client);
-        thread.setDaemon(true);
-        thread.start();
+        copy.begin(task.compiled(), Optional.of(task.connections()));
         return copy;
     }
 
-    /** What a copy is told: the addresses, then the program. */
-    record Task(Connections connections, Compiled compiled) {}
+    @Override
+    public void call(String java) throws NotRunnableException {
+        if (end().isEmpty()) {
+            throw new IllegalStateException(client + " is still in its previous call");
+        }
+        Compiled compiled = compiler.compile(java);
+        over = new CompletableFuture<>();
+        begin(compiled, Optional.empty());
+    }
 
-    private void run(Task task) {
+    /** @param first the addresses, for the first call only */
+    private void begin(Compiled compiled, Optional<Connections> first) {
+        Thread thread = new Thread(() -> run(compiled, first), "quorumbook-program " + client);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Compiles a call against the learner's definitions. */
+    interface CallCompiler {
+        Compiled compile(String java) throws NotRunnableException;
+    }
+
+    /** What a copy is told: the addresses, then the program. */
+    record Task(Connections connections, Compiled compiled, CallCompiler compiler) {}
+
+    private void run(Compiled compiled, Optional<Connections> first) {
         try {
-            over.complete(endOf(task));
+            over.complete(endOf(compiled, first));
         } catch (JvmEnded e) {
             Ending how = e.ending();
             if (killed) {
@@ -80,26 +116,34 @@ final class Copy implements Program {
         }
     }
 
-    private End endOf(Task task) throws JvmEnded, IOException {
-        jvm.reach(task.connections().reach(), task.connections().ensemble());
-        define(LearnerJvm.connection(task.connections()));
-        for (byte[] each : task.compiled().definitions()) {
-            define(each);
+    private End endOf(Compiled compiled, Optional<Connections> first) throws JvmEnded, IOException {
+        if (first.isPresent()) {
+            jvm.reach(first.get().reach(), first.get().ensemble());
+            define(LearnerJvm.connection(first.get()));
         }
-        for (byte[] each : task.compiled().openings()) {
-            End end = end(jvm.command(each));
+        for (byte[] each : compiled.definitions()) {
+            if (defined.add(ByteBuffer.wrap(each))) {
+                define(each);
+            }
+        }
+        for (Compiled.Opening opening : compiled.openings()) {
+            End end = invoke(opened.add(opening.variable()) ? opening.invocations() : List.of());
             if (!(end instanceof End.Returned)) {
                 return end;
             }
         }
-        for (byte[] each : task.compiled().initializers()) {
+        for (byte[] each : first.isPresent() ? compiled.initializers() : List.<byte[]>of()) {
             // One that throws leaves its variable empty, as at the prompt: it may be of an exercise before this one.
             if (end(jvm.command(each)) instanceof End.JvmGone gone) {
                 return gone;
             }
         }
+        return invoke(compiled.invocations());
+    }
+
+    private End invoke(List<byte[]> invocations) throws JvmEnded, IOException {
         End end = new End.Returned("");
-        for (byte[] each : task.compiled().invocations()) {
+        for (byte[] each : invocations) {
             end = end(jvm.command(each));
         }
         return end;

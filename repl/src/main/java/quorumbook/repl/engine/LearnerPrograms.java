@@ -48,7 +48,8 @@ public final class LearnerPrograms implements AutoCloseable {
                 Connections connections =
                         new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
                 Compiled compiled = java.get().compile(call);
-                Copy.Task task = new Copy.Task(connections, compiled);
+                Copy.Task task =
+                        new Copy.Task(connections, compiled, next -> java.get().compile(next));
                 return LearnerPrograms.this.start(client, task, clock, sink);
             }
 

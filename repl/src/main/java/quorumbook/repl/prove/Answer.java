@@ -19,6 +19,9 @@ public record Answer(
     /** A line of an answer that stands for all {@code run} blocks of the lesson. */
     public static final String LESSON_LINES = "// the lesson's own lines";
 
+    /** A line that stands for the exercise's starter file. */
+    public static final String STARTER = "// the starter file";
+
     public static final String RECORDING_SUFFIX = ".recording.gz";
     public static final String PAGE_SUFFIX = ".page.txt";
 

@@ -56,7 +56,11 @@ public record AnswerFolder(Path root, Book book) {
         return answers;
     }
 
-    private Answer answer(Lab lab, Path file, String written, long usualSeed, Expectation expectation) {
+    private Answer answer(Lab lab, Path file, String source, long usualSeed, Expectation expectation) {
+        String written = source.replace(
+                Answer.STARTER,
+                Answer.STARTER + "\n"
+                        + book.starter(LessonId.of(lab.id().toString())).orElse(""));
         long seed = Submission.draw(lab, written).orElse(usualSeed);
         Lesson lesson = book.lesson(LessonId.of(lab.id().toString()));
         String text = withLessonLines(written, lesson.filledWith(lab.given(seed).values()));

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
-import quorumbook.repl.grade.Examined;
+import quorumbook.repl.grading.run.Examined;
 
 /**
  * What one live run of an answer produced, without any verdict.

@@ -16,17 +16,17 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grade.Examined;
-import quorumbook.repl.grade.Examiner;
-import quorumbook.repl.grade.Grading;
-import quorumbook.repl.grade.Jobs;
-import quorumbook.repl.grade.Paper;
-import quorumbook.repl.grade.Results;
-import quorumbook.repl.grade.Tried;
-import quorumbook.repl.grade.WorkList;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Tried;
+import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.prove.ProofResult.Status;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Engine;
 
 /**
  * Runs answers on real servers. It hands them to the grader, so they are scheduled, limited and retried exactly as a

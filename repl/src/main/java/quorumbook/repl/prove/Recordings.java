@@ -10,17 +10,32 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.prove.ProofResult.Status;
 
 /** Stores live runs beside their answers, and judges them again without servers. */
-public record Recordings(TrialDigests trials, Versions versions) {
+public record Recordings(TrialDigests trials, Versions versions, String command) {
+
+    public Recordings(TrialDigests trials, Versions versions) {
+        this(trials, versions, "./quorumbook prove");
+    }
+
+    /** For the built-in exercises and those of the course, if there is one. */
+    public static Recordings of(Path home, Optional<CourseFolder> course) {
+        return new Recordings(
+                new TrialDigests(home.resolve("labs/src/main/java"), course),
+                Versions.built(),
+                "./quorumbook prove"
+                        + course.map(own -> " --course \"" + own.root() + "\"").orElse(""));
+    }
+
     /** Recordings are committed, so one that grows without bound must be noticed. */
     static final int MAX_KILOBYTES = 256;
 
     /** For the built-in exercises of the checkout in that folder. */
     public static Recordings ofProject(Path home) {
-        return new Recordings(new TrialDigests(home.resolve("labs/src/main/java")), Versions.built());
+        return of(home, Optional.empty());
     }
 
     /**
@@ -79,8 +94,8 @@ public record Recordings(TrialDigests trials, Versions versions) {
         return ApprovedPage.difference(answer, recording.run())
                 .map(difference -> result.with(
                         Status.DIFFERS,
-                        "%s\nIf the new text is right, run:\n./quorumbook prove %s --replay --approve"
-                                .formatted(difference, answer.lab().id())))
+                        "%s\nIf the new text is right, run:\n%s %s --replay --approve"
+                                .formatted(difference, command, answer.lab().id())))
                 .orElse(result);
     }
 
@@ -94,9 +109,9 @@ public record Recordings(TrialDigests trials, Versions versions) {
         }
     }
 
-    private static ProofResult stale(Answer answer, String why) {
-        String detail = "%s Renew it with:\n./quorumbook prove %s --record --stale"
-                .formatted(why, answer.lab().id());
+    private ProofResult stale(Answer answer, String why) {
+        String detail = "%s Renew it with:\n%s %s --record --stale"
+                .formatted(why, command, answer.lab().id());
         return new ProofResult(answer, Status.STALE, detail, Optional.empty());
     }
 

@@ -3,6 +3,7 @@ package quorumbook.repl.timeline;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -77,7 +78,42 @@ final class Clients {
             String words = "you sealed an answer: " + predicted.question() + " = " + predicted.answer();
             return Optional.of(Mark.of(Lane.LEARNER, Sign.SEALED, words));
         }
-        return holding(event);
+        return ofWorker(event).or(() -> holding(event));
+    }
+
+    private static Optional<Mark> ofWorker(Event event) {
+        if (event instanceof Event.Reported report) {
+            return Optional.of(Mark.of(
+                    Lane.client(report.worker()),
+                    Sign.USED,
+                    "%s reported %s %s"
+                            .formatted(report.worker(), report.what(), report.value())
+                            .strip()));
+        }
+        if (event instanceof Event.Called call) {
+            String words = "%s: %s %s %s"
+                    .formatted(
+                            call.worker(),
+                            call.method(),
+                            call.end().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                            call.value())
+                    .strip();
+            return Optional.of(Mark.of(
+                    Lane.client(call.worker()),
+                    call.end() == Event.CallEnd.RETURNED ? Sign.ACKNOWLEDGED : Sign.REFUSED,
+                    words));
+        }
+        if (event instanceof Event.Awaited wait) {
+            String words = wait.actual().equals(wait.expected())
+                    ? "%s: %s is %s".formatted(wait.worker(), wait.subject(), wait.actual())
+                    : "%s: %s is %s, and not %s"
+                            .formatted(wait.worker(), wait.subject(), wait.actual(), wait.expected());
+            return Optional.of(Mark.of(
+                    Lane.client(wait.worker()),
+                    wait.actual().equals(wait.expected()) ? Sign.SEEN : Sign.REFUSED,
+                    words));
+        }
+        return Optional.empty();
     }
 
     private Mark ended(Event.Ended ended) {

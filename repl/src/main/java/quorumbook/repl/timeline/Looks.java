@@ -19,6 +19,9 @@ final class Looks {
                             "you typed " + noted.value().replace('\n', ' '))
                     : seen("noted: " + noted.name() + " = " + noted.value());
         }
+        if (event instanceof Event.Phase phase) {
+            return seen("phase: " + phase.name());
+        }
         if (event instanceof Event.ZnodeChanged changed) {
             boolean created = changed.change() == Event.Change.CREATED;
             return Mark.of(

@@ -39,6 +39,6 @@ class ExportCliTest {
     }
 
     private static int run(String... arguments) {
-        return Quorumbook.run(arguments, choice -> 0);
+        return Quorumbook.run(arguments, (choice, course) -> 0);
     }
 }

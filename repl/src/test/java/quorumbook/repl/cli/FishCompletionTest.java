@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 
 class FishCompletionTest {
     private static final String BEGINS =
-            "'not __fish_seen_subcommand_from check grade replay export prove doctor lab bench completion'";
+            "'not __fish_seen_subcommand_from check grade replay export prove new doctor lab bench completion'";
 
-    private final String script = FishCompletion.of(Quorumbook.line(choice -> 0));
+    private final String script = FishCompletion.of(Quorumbook.line((choice, course) -> 0));
 
     @Test
     void offersSubcommandsAndOptionsBeforeASubcommand() {

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.desk.Book;
-import quorumbook.repl.format.Formats;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.AttemptResult.Blame;
-import quorumbook.repl.result.CheckResult;
-import quorumbook.repl.result.Engine;
-import quorumbook.repl.result.Outcome;
-import quorumbook.repl.rubric.Rubric;
-import quorumbook.repl.store.Evidence;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.result.CheckResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.store.Evidence;
+import quorumbook.repl.grading.store.Store;
 
 /** A class that is graded exercise by exercise into one folder. */
 class GradeOutputsTest {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.grade.Course;
+import quorumbook.repl.grading.run.Course;
 
 class GradeProgressTest {
     private static final int COLUMNS = 80;

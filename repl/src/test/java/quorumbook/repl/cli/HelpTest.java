@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 /** What the program says of itself, and each of its commands of itself. */
 class HelpTest extends Listening {
     private static final Set<String> COMMANDS =
-            Quorumbook.line(choice -> 0).getSubcommands().keySet();
+            Quorumbook.line((choice, course) -> 0).getSubcommands().keySet();
 
     @Test
     void everyCommandExplainsItself() {
         assertThat(COMMANDS).contains("check", "doctor", "lab", "bench", "completion");
         for (String command : COMMANDS) {
             said.reset();
-            assertThat(Quorumbook.run(new String[] {command, "--help"}, choice -> 1))
+            assertThat(Quorumbook.run(new String[] {command, "--help"}, (choice, course) -> 1))
                     .isZero();
             assertThat(said()).startsWith("Usage: quorumbook " + command);
         }
@@ -25,7 +25,7 @@ class HelpTest extends Listening {
     void everyCommandTellsTheVersionsThatItWorksWith() {
         for (String command : COMMANDS) {
             said.reset();
-            assertThat(Quorumbook.run(new String[] {command, "--version"}, choice -> 1))
+            assertThat(Quorumbook.run(new String[] {command, "--version"}, (choice, course) -> 1))
                     .isZero();
             assertThat(said()).contains("Quorumbook", "ZooKeeper", "Kafka");
         }

@@ -14,7 +14,7 @@ class ProveCliTest extends Listening {
             prove tere                   | There is no exercise
             """)
     void refusesWrongUsageBeforeAnyServerStarts(String line, String message) {
-        assertThat(Quorumbook.run(line.split(" "), choice -> 0)).isEqualTo(3);
+        assertThat(Quorumbook.run(line.split(" "), (choice, course) -> 0)).isEqualTo(3);
         assertThat(said()).contains(message);
     }
 }

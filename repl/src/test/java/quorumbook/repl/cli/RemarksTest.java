@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
-import quorumbook.repl.grade.Results;
-import quorumbook.repl.grade.Roll;
-import quorumbook.repl.intake.Intake;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Engine;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Roll;
+import quorumbook.repl.grading.store.Store;
 
 class RemarksTest {
     private static final Book BOOK = Book.in(Path.of(".."));

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Engine;
-import quorumbook.repl.store.Evidence;
-import quorumbook.repl.store.Receipt;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.store.Evidence;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.Store;
 
 class ReplayCliTest extends Listening {
     private static final String TEXT = "zk create /app x\n";
@@ -124,6 +124,6 @@ class ReplayCliTest extends Listening {
     }
 
     private static int replay(Path place) {
-        return Quorumbook.run(new String[] {"replay", place.toString()}, choice -> 0);
+        return Quorumbook.run(new String[] {"replay", place.toString()}, (choice, course) -> 0);
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.store.Store;
 
 class RunSeedTest {
     @TempDir

@@ -90,6 +90,6 @@ class WrongUsageTest extends Listening {
         String[] all = new String[command.length + more.length];
         System.arraycopy(command, 0, all, 0, command.length);
         System.arraycopy(more, 0, all, command.length, more.length);
-        return Quorumbook.run(all, choice -> 0);
+        return Quorumbook.run(all, (choice, course) -> 0);
     }
 }

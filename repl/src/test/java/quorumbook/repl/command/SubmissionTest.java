@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import quorumbook.labs.kafka.Acks;
-import quorumbook.labs.zookeeper.Lock;
-import quorumbook.labs.zookeeper.NodeKinds;
+import quorumbook.labs.kafka.acks.Acks;
+import quorumbook.labs.zookeeper.lock.Lock;
+import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 
 class SubmissionTest {
     private static final Map<String, String> GIVEN =

@@ -28,7 +28,7 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.process.ProcessBackend;
-import quorumbook.labs.zookeeper.Tree;
+import quorumbook.labs.zookeeper.tree.Tree;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.CapturingScreen;
 

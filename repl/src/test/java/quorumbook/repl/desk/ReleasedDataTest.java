@@ -20,13 +20,13 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.grade.Replay;
-import quorumbook.repl.result.AttemptResult;
-import quorumbook.repl.result.Outcome;
-import quorumbook.repl.rubric.Declared;
-import quorumbook.repl.rubric.Rubric;
-import quorumbook.repl.store.Receipt;
-import quorumbook.repl.store.Store;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.Replay;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.Store;
 
 /** The files in {@code released/} were written by commit fddade1e. Never regenerate them: users have such files. */
 class ReleasedDataTest {

@@ -76,6 +76,23 @@ final class LearnerProgramsIT {
         }
     }
 
+    @Test
+    void aFurtherCallRunsInTheSameJvmWithItsVariables() throws Exception {
+        define("int calls = 10;");
+        define("int count(int by) { return calls += by; }");
+
+        try (Program program = start("count(1)")) {
+            assertThat(end(program)).isEqualTo(new End.Returned("11"));
+            program.call("count(1)");
+            assertThat(end(program)).isEqualTo(new End.Returned("12"));
+            program.call("count(1 / (calls - 12))");
+            assertThat(end(program)).isInstanceOf(End.Threw.class);
+            program.call("count(5)");
+            assertThat(end(program)).isEqualTo(new End.Returned("17"));
+            assertThatThrownBy(() -> program.call("missing()")).isInstanceOf(NotRunnableException.class);
+        }
+    }
+
     /** So that nobody starves a machine and is excused by that. */
     @Test
     void whatCopiesTakeOfTheProcessorIsKnown() throws Exception {

@@ -29,7 +29,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.NodeFiles;
 
 /** One server's container: what can be done to it, and what it looks like from outside. Decides nothing. */
-record ContainerNode(Engine engine, Labels labels, Recipe recipe, String name, String container) {
+public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String name, String container) {
     private static final int TERM_SECONDS = 10;
     private static final Map<String, String> BOUNDED_LOG = Map.of("max-size", "8m", "max-file", "2");
 
@@ -216,11 +216,11 @@ record ContainerNode(Engine engine, Labels labels, Recipe recipe, String name, S
         remove(engine, container);
     }
 
-    static void remove(Engine engine, String container) {
+    public static void remove(Engine engine, String container) {
         remove(engine, container, true);
     }
 
-    static void remove(Engine engine, String container, boolean itsVolumes) {
+    public static void remove(Engine engine, String container, boolean itsVolumes) {
         try {
             engine.ask(
                     "removing a container",

@@ -20,7 +20,7 @@ import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 
 /** A connection to a Docker engine on which no question hangs: an engine that is gone or frozen becomes a sentence. */
-final class Engine {
+public final class Engine {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final DockerClient docker;
@@ -34,7 +34,7 @@ final class Engine {
      * Connects without Testcontainers' own start-up, which would wait for Ryuk's image (two minutes where it cannot be
      * pulled) and, inside a container, for yet another image.
      */
-    static Engine connect(EngineAddress address) {
+    public static Engine connect(EngineAddress address) {
         try {
             TransportConfig transport = address instanceof EngineAddress.Foreign
                     ? DockerClientFactory.instance().getTransportConfig()
@@ -55,11 +55,11 @@ final class Engine {
      * @throws DockerException what the engine itself answered: not found, conflict, …
      * @throws ClusterException if the engine does not answer
      */
-    <T> T ask(String doing, Function<DockerClient, T> question) {
+    public <T> T ask(String doing, Function<DockerClient, T> question) {
         return ask(doing, PATIENCE, question);
     }
 
-    <T> T ask(String doing, Duration patience, Function<DockerClient, T> question) {
+    public <T> T ask(String doing, Duration patience, Function<DockerClient, T> question) {
         Future<T> answer = calls.submit(() -> question.apply(docker));
         try {
             return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Where a Docker engine would answer, by the environment and by custom. */
-sealed interface EngineAddress {
+public sealed interface EngineAddress {
     /** As {@code DOCKER_HOST} writes it. */
     URI uri();
 

@@ -13,12 +13,12 @@ import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
 
 /** A container that does one small thing and is removed. */
-final class Errand {
+public final class Errand {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LINES = 20;
 
     /** @param file the file asked for, empty if it left none */
-    record Outcome(List<String> said, Optional<byte[]> file) {}
+    public record Outcome(List<String> said, Optional<byte[]> file) {}
 
     private Errand() {}
 
@@ -30,7 +30,7 @@ final class Errand {
      * @param finds files that it finds, by absolute path
      * @throws ClusterException if it failed; the message ends with what it said
      */
-    static Outcome run(
+    public static Outcome run(
             Engine engine,
             String doing,
             String leaves,

@@ -15,15 +15,15 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
 
 /** The engine's images: looks them up, and pulls what is missing where it can be pulled. */
-record ImageStore(Engine engine, EngineAddress address) {
+public record ImageStore(Engine engine, EngineAddress address) {
     private static final Duration REGISTRY_ANSWERS = Duration.ofSeconds(5);
     private static final Duration PULL_STALLS = Duration.ofSeconds(60);
     private static final long MEGABYTE = 1_000_000;
 
     /** An image that is here: what it says its working folder is, and its id, which changes with its content. */
-    record Found(String name, String id, String workingFolder) {
+    public record Found(String name, String id, String workingFolder) {
         /** The id's first characters, for names. */
-        String shortId() {
+        public String shortId() {
             return id.substring(id.indexOf(':') + 1).substring(0, 12);
         }
     }
@@ -34,7 +34,7 @@ record ImageStore(Engine engine, EngineAddress address) {
      * @param setting the environment variable that names another image, for the message
      * @throws ClusterException in seconds if it is neither here nor in a registry that the engine reaches
      */
-    Found need(String image, String setting, Progress progress) {
+    public Found need(String image, String setting, Progress progress) {
         Optional<Found> here = look(image);
         if (here.isPresent()) {
             return here.get();

@@ -9,13 +9,13 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
 
 /** Which image each line-up runs on: the official ones unless the environment or a system property names another. */
-record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
+public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
     /**
      * Reads the settings; a system property wins over the environment.
      *
      * @param property looks up a system property, null if unset
      */
-    static Images configured(Map<String, String> environment, Function<String, Optional<String>> property) {
+    public static Images configured(Map<String, String> environment, Function<String, Optional<String>> property) {
         Versions versions = Versions.built();
         Function<Software, String> named = software -> property.apply(property(software))
                 .or(() -> Optional.ofNullable(environment.get(variable(software))))
@@ -26,7 +26,7 @@ record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
                 named.apply(Software.ZOOKEEPER), named.apply(Software.KAFKA), named.apply(Software.KAFKA_ON_ZOOKEEPER));
     }
 
-    String of(Software software) {
+    public String of(Software software) {
         return switch (software) {
             case ZOOKEEPER -> zookeeper;
             case KAFKA -> kafka;

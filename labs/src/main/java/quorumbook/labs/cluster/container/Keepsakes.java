@@ -13,12 +13,12 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 
 /** Small files worth keeping from one run to the next: what was learned about an image, by the image's id. */
-record Keepsakes(Path folder) {
-    static Keepsakes of(Run run) {
+public record Keepsakes(Path folder) {
+    public static Keepsakes of(Run run) {
         return new Keepsakes(run.state().resolve("containers"));
     }
 
-    Optional<byte[]> read(String name) {
+    public Optional<byte[]> read(String name) {
         Path file = folder.resolve(name);
         try {
             return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
@@ -53,7 +53,7 @@ record Keepsakes(Path folder) {
     }
 
     /** All of it or nothing, however many write it at once. */
-    void write(String name, byte[] content) {
+    public void write(String name, byte[] content) {
         try {
             Files.createDirectories(folder);
             Path part = Files.createTempFile(folder, name, ".part");

@@ -23,18 +23,18 @@ import quorumbook.labs.cluster.Run;
  * The marks on everything that we create in an engine: whose it is, and of which run. Several people and machines may share
  * an engine, so a run's id alone would not do: the home is a random id kept in the state folder.
  */
-record Labels(String home, String run) {
-    static final String RUN = "quorumbook.run";
+public record Labels(String home, String run) {
+    public static final String RUN = "quorumbook.run";
     static final String NODE = "quorumbook.node";
     private static final String APP = "quorumbook.app";
     private static final String HOME = "quorumbook.home";
 
-    static Labels of(Run run) {
+    public static Labels of(Run run) {
         return new Labels(home(run.state().resolve("containers-home")), run.id());
     }
 
     /** For containers, networks and volumes that die with the run; Testcontainers' own let Ryuk find them too. */
-    Map<String, String> ofRun() {
+    public Map<String, String> ofRun() {
         Map<String, String> labels = new LinkedHashMap<>(DockerClientFactory.DEFAULT_LABELS);
         labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
         labels.putAll(ofHome());

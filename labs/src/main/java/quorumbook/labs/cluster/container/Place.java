@@ -24,7 +24,7 @@ import quorumbook.labs.cluster.config.Layout;
  *     bears its version
  * @param user whom to run as; empty: whom the image says
  */
-record Place(String data, String libraries, Optional<String> user) {
+public record Place(String data, String libraries, Optional<String> user) {
     /** Where our configuration lies. */
     static final String CONFIG = "/quorumbook";
 
@@ -37,7 +37,7 @@ record Place(String data, String libraries, Optional<String> user) {
     static final int OWNER = 1000;
 
     /** Owns no file of an image. */
-    static final int NOBODY = 65534;
+    public static final int NOBODY = 65534;
 
     private static final String ANYWHERE = "";
     private static final int ZK_CLIENT = 2181;

@@ -20,7 +20,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.Together;
 
 /** Whether labs can run in containers here, found out without a Docker client where that is possible. */
-record Survey(EngineAddress address, Images images) {
+public record Survey(EngineAddress address, Images images) {
     private static final Duration ENGINE_ANSWERS = Duration.ofSeconds(2);
     private static final Duration REGISTRY_ANSWERS = Duration.ofSeconds(4);
     private static final String OTHERWISE = "or use --runtime processes";
@@ -38,7 +38,7 @@ record Survey(EngineAddress address, Images images) {
     /** What answers at the address: its version, or why nothing does. */
     private record Answer(boolean isThere, String words) {}
 
-    boolean engineAnswers() {
+    public boolean engineAnswers() {
         return engine().isThere();
     }
 

@@ -16,7 +16,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Together;
 
 /** Removes the containers and networks of runs that died, by their labels. Several sweeps at once do no harm. */
-record Sweep(Engine engine, Labels labels, Run run) {
+public record Sweep(Engine engine, Labels labels, Run run) {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     /** What the engine answers to who would remove a network that containers are in. */
     private static final int IN_USE = 403;
@@ -39,7 +39,7 @@ record Sweep(Engine engine, Labels labels, Run run) {
     }
 
     /** What was removed, a sentence each. */
-    List<String> dead() {
+    public List<String> dead() {
         return remove(id -> !run.isAlive(id));
     }
 

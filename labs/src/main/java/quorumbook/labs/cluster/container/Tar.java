@@ -19,7 +19,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import quorumbook.labs.cluster.DataSum;
 
 /** The form in which an engine takes files into a container and gives them out. */
-final class Tar {
+public final class Tar {
     /** Whoever writes a file by hand writes less. */
     private static final long SMALL = 64 << 10;
 
@@ -49,7 +49,7 @@ final class Tar {
      * Files of this machine in one folder there, readable for everybody. Closing it removes the temporary file that it is
      * read from: jars are too large for the heap.
      */
-    static InputStream ofFiles(String folder, List<Path> files) throws IOException {
+    public static InputStream ofFiles(String folder, List<Path> files) throws IOException {
         Path draft = Files.createTempFile("quorumbook-", ".tar");
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(draft))) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
@@ -66,7 +66,7 @@ final class Tar {
     }
 
     /** An empty folder of nobody's, who can do there what they like. */
-    static InputStream ofFolder(String name) {
+    public static InputStream ofFolder(String name) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
             TarArchiveEntry entry = new TarArchiveEntry(name + "/");
@@ -81,7 +81,7 @@ final class Tar {
     }
 
     /** The small files in an archive of that folder, by paths in it, up to where it breaks off. */
-    static Map<String, byte[]> smallFiles(String folder, InputStream archive) {
+    public static Map<String, byte[]> smallFiles(String folder, InputStream archive) {
         Map<String, byte[]> files = new TreeMap<>();
         Map<String, String> links = new TreeMap<>();
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {

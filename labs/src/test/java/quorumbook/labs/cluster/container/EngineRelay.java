@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A way to the engine of this machine that can be closed, as if the engine were gone. */
-final class EngineRelay implements AutoCloseable {
+public final class EngineRelay implements AutoCloseable {
     private final Path socket;
     private final ServerSocketChannel door;
     private final Path engine;
@@ -24,7 +24,7 @@ final class EngineRelay implements AutoCloseable {
         this.engine = engine;
     }
 
-    static EngineRelay open(Path socket) throws IOException {
+    public static EngineRelay open(Path socket) throws IOException {
         Path engine = Path.of(EngineAddress.find(System.getenv()).uri().getPath());
         ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         door.bind(UnixDomainSocketAddress.of(socket));
@@ -33,7 +33,7 @@ final class EngineRelay implements AutoCloseable {
         return relay;
     }
 
-    Path socket() {
+    public Path socket() {
         return socket;
     }
 
@@ -43,7 +43,7 @@ final class EngineRelay implements AutoCloseable {
     }
 
     /** From now on nobody answers. */
-    void cut() throws IOException {
+    public void cut() throws IOException {
         door.close();
         Files.deleteIfExists(socket);
         for (SocketChannel channel : open) {

@@ -7,10 +7,10 @@ import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Availability.Unavailable;
 
 /** Tests on containers are skipped where there are none, unless {@code QUORUMBOOK_REQUIRE} names them. */
-final class Engines {
+public final class Engines {
     private Engines() {}
 
-    static ContainerBackend required() {
+    public static ContainerBackend required() {
         ContainerBackend backend = new ContainerBackend();
         Availability availability = backend.availability();
         if (availability instanceof Unavailable missing) {

@@ -34,7 +34,7 @@ import quorumbook.labs.fault.Faults;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.labs.zookeeper.Tree;
+import quorumbook.labs.zookeeper.tree.Tree;
 
 /** Docker stops answering, or somebody else removes a server, in the middle of an exercise. */
 class LabWithoutEngineIT {

@@ -11,7 +11,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Proof;
-import quorumbook.labs.zookeeper.Tree;
+import quorumbook.labs.zookeeper.tree.Tree;
 
 /** Somebody else kills a server in the middle of an exercise: the learner is not blamed, and goes on where they were. */
 class KilledBehindOurBackIT extends OneServer {

@@ -1,0 +1,2 @@
+// caught by: topic-keeps-three-copies
+// the starter file

@@ -1,0 +1,90 @@
+package quorumbook.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.file.WholeFile;
+
+/** A teacher's way from {@code new} to grades, in a folder outside the checkout. */
+@Tag("smoke")
+class CourseIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aNewCourseIsProvedGradedReplayedAndExported() throws Exception {
+        run(0, "new", "my course");
+        assertThat(run(3, "new", "my course")).contains("is not empty");
+        assertThat(run(0, "prove", "--course", "my course", "--record", "--approve"))
+                .contains("6 answers: 6 as declared.");
+        assertThat(run(0, "--course", "my course", "prove", "--replay")).contains("6 answers: 6 as declared.");
+
+        WholeFile.write(
+                folder.resolve("class/ana/shop/opening.jsh"),
+                Files.readString(folder.resolve("my course/answers/shop/opening/answer.jsh")));
+        WholeFile.write(folder.resolve("class/ben/shop/opening.jsh"), "zk set $shop open\n");
+        String[] grade = {
+            "grade", "class", "--course", "my course", "--exercise", "opening", "--trust", "--format", "csv"
+        };
+        run(0, grade);
+        assertThat(receipts())
+                .hasSize(2)
+                .allSatisfy(receipt -> assertThat(receipt).content().containsPattern("\"course\" : \"[0-9a-f]{64}\""));
+        String receipt = receipts().get(0).toString();
+        assertThat(run(0, "replay", receipt, "--course", "my course")).contains("The same verdicts.");
+        assertThat(run(3, "replay", receipt)).contains("--course DIR");
+        assertThat(run(3, "grade", ".", "--course", "my course", "--trust")).contains("never loaded from a submission");
+
+        Path exercise = folder.resolve("my course/shop/opening/Opening.java");
+        Files.writeString(exercise, Files.readString(exercise).replace("\"open\"", "\"ajar\""));
+        assertThat(run(1, "replay", receipt, "--course", "my course")).contains("The course has changed");
+        run(0, grade);
+        assertThat(receipts()).as("a changed course is graded again").hasSize(4);
+
+        run(0, "export", "gradescope", "autograder", "--course", "my course");
+        assertThat(folder.resolve("autograder/quorumbook-course/shop/opening/Opening.java"))
+                .exists();
+        assertThat(folder.resolve("autograder/quorumbook-course/answers")).doesNotExist();
+        assertThat(folder.resolve("autograder/course.conf.sh"))
+                .content(UTF_8)
+                .contains("shop/opening zookeeper/node-kinds");
+    }
+
+    private List<Path> receipts() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("grades/receipts"))) {
+            return files.filter(file -> file.endsWith("receipt.json")).sorted().toList();
+        }
+    }
+
+    private String run(int expectedExitCode, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dfile.encoding=UTF-8",
+                "-Dquorumbook.home=" + Answers.HOME,
+                "-cp",
+                System.getProperty("java.class.path"),
+                quorumbook.repl.Main.class.getName()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("QUORUMBOOK_RUNTIME", "processes");
+        Process process = builder.start();
+        try {
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertThat(process.waitFor()).as(output).isEqualTo(expectedExitCode);
+            return output;
+        } finally {
+            process.destroy();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+// caught by: increment-comes-back
+// the starter file

@@ -1,0 +1,2 @@
+// caught by: changes-reach-all-workers
+// the starter file

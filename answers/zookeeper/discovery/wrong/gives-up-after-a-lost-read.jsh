@@ -1,0 +1,43 @@
+// caught by: current-after-an-outage
+// Does not read again after a failed read, which has set no watch.
+import java.util.concurrent.atomic.*;
+
+AtomicReference<List<String>> online = new AtomicReference<>(List.of());
+AtomicInteger turn = new AtomicInteger();
+
+List<String> readServers(String path, Watcher watcher) throws Exception {
+    List<String> addresses = new ArrayList<>();
+    for (String child : zk.getChildren(path, watcher)) {
+        try {
+            addresses.add(new String(zk.getData(path + "/" + child, false, null)));
+        } catch (KeeperException.NoNodeException e) {
+            continue;
+        }
+    }
+    return addresses;
+}
+
+void discover(String path) throws Exception {
+    Semaphore changed = new Semaphore(0);
+    Watcher watcher = event -> {
+        if (event.getType() != Watcher.Event.EventType.None) changed.release();
+    };
+    online.set(readServers(path, watcher));
+    CompletableFuture.runAsync(() -> {
+        while (zk.getState().isAlive()) {
+            try {
+                changed.acquire();
+                online.set(readServers(path, watcher));
+            } catch (KeeperException.ConnectionLossException e) {
+                continue;
+            } catch (Exception e) {
+                return;
+            }
+        }
+    }, task -> new Thread(task).start());
+}
+
+String pick() throws Exception {
+    List<String> addresses = online.get();
+    return addresses.get(Math.floorMod(turn.getAndIncrement(), addresses.size()));
+}

@@ -1,0 +1,2 @@
+// caught by: all-servers-are-used
+// the starter file

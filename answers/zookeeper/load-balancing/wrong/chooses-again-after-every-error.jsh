@@ -1,0 +1,32 @@
+// caught by: no-access-is-counted-twice
+// Chooses again after a lost reply, although the write was applied.
+/predict requests-to-the-new-one 12
+
+record Server(String name, int count, int version) {}
+
+Server leastUsed(String pool) throws Exception {
+    List<Server> servers = new ArrayList<>();
+    for (String name : zk.getChildren(pool, false)) {
+        Stat stat = new Stat();
+        int count = Integer.parseInt(new String(zk.getData(pool + "/" + name, false, stat)));
+        servers.add(new Server(name, count, stat.getVersion()));
+    }
+    return Collections.min(servers, Comparator.comparing(Server::count));
+}
+
+String choose(String pool) throws Exception {
+    while (true) {
+        try {
+            Server least = leastUsed(pool);
+            zk.setData(pool + "/" + least.name(), Integer.toString(least.count() + 1).getBytes(), least.version());
+            return least.name();
+        } catch (KeeperException e) {
+            continue;
+        }
+    }
+}
+
+void addServer(String pool, String name) throws Exception {
+    int count = leastUsed(pool).count();
+    zk.create(pool + "/" + name, Integer.toString(count).getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+}

@@ -1,0 +1,2 @@
+// caught by: least-used-is-chosen
+// the lesson's own lines

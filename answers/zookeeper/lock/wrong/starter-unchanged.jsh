@@ -1,0 +1,2 @@
+// caught by: each-copy-queues
+// the starter file

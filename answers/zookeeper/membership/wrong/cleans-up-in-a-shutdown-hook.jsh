@@ -1,0 +1,56 @@
+// caught by: a-crash-is-seen
+// A shutdown hook deletes a persistent znode, but no hook runs after SIGKILL.
+ZooKeeper memberClient;
+String memberPath;
+String memberStatus;
+Object memberLock = new Object();
+
+void enterGroup() throws Exception {
+    synchronized (memberLock) {
+        memberClient = new ZooKeeper(connectString(), 10_000, event -> {
+            if (event.getState() == Watcher.Event.KeeperState.Expired) {
+                try {
+                    enterGroup();
+                } catch (Exception e) {
+                    e.printStackTrace();
+                }
+            }
+        });
+        memberClient.create(memberPath, memberStatus.getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+}
+
+void join(String group, String name) throws Exception {
+    memberPath = group + "/" + name;
+    memberStatus = "starting";
+    enterGroup();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> memberClient.delete(memberPath, -1, (code, path, context) -> {}, null)));
+}
+
+void setStatus(String status) throws Exception {
+    synchronized (memberLock) {
+        memberStatus = status;
+        memberClient.setData(memberPath, status.getBytes(), -1);
+    }
+}
+
+void leave() throws Exception {
+    memberClient.delete(memberPath, -1);
+}
+
+void watchGroup(String group) throws Exception {
+    Semaphore changed = new Semaphore(0);
+    Watcher watcher = event -> changed.release();
+    while (true) {
+        Map<String, String> members = new TreeMap<>();
+        for (String name : zk.getChildren(group, watcher)) {
+            try {
+                members.put(name, new String(zk.getData(group + "/" + name, watcher, null)));
+            } catch (KeeperException.NoNodeException e) {
+                continue;
+            }
+        }
+        report("members", members);
+        changed.acquire();
+    }
+}

@@ -1,0 +1,2 @@
+// caught by: members-are-listed
+// the lesson's own lines

@@ -1,0 +1,2 @@
+// caught by: register-and-lookup-work
+// the starter file

@@ -1,0 +1,2 @@
+// caught by: first-value-is-reported
+// the starter file

@@ -1,0 +1,2 @@
+// caught by: one-ephemeral-is-registered
+// the starter file

@@ -1,0 +1,35 @@
+package quorumbook.labs.cluster;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/** What was done to a server. Histories store {@link #id()}, so an id never changes. */
+public enum Verb {
+    STARTED,
+    STOPPED,
+    KILLED,
+    RESTARTED,
+    PAUSED,
+    RESUMED,
+    ISOLATED,
+    REJOINED,
+    WIPED,
+    /** A fault on a link or a disk, or a verb of a later release. */
+    OTHER;
+
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static Verb of(Proof proof) {
+        return Arrays.stream(values())
+                .filter(verb -> verb.id().equals(proof.verb()))
+                .findFirst()
+                .orElse(OTHER);
+    }
+
+    /** Whether the server takes part in the cluster afterwards. */
+    public boolean bringsUp() {
+        return this == STARTED || this == RESTARTED || this == RESUMED || this == REJOINED;
+    }
+}

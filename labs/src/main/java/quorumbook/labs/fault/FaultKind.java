@@ -1,0 +1,25 @@
+package quorumbook.labs.fault;
+
+import java.util.regex.Pattern;
+
+/**
+ * The kinds of fault that checks ask about. History format 1 stores a fault only as its description, so this is the one place
+ * that reads descriptions.
+ */
+public enum FaultKind {
+    CUT_OFF(".* cut off"),
+    SESSION_EXPIRED("session of .* expired"),
+    REPLY_LOST("reply of .* lost"),
+    WRITE_LOST("request to .* for (set data|multi) lost");
+
+    private final Pattern description;
+
+    FaultKind(String description) {
+        this.description = Pattern.compile(description);
+    }
+
+    /** @param fault as {@link Fault#words()} returns it */
+    public boolean matches(String fault) {
+        return description.matcher(fault).matches();
+    }
+}

@@ -1,0 +1,59 @@
+package quorumbook.labs.kafka.acks;
+
+import java.util.List;
+import quorumbook.labs.Check;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Question;
+
+/**
+ * What an acknowledgement means when the leader dies. The followers are paused, records are acknowledged, and the leader is killed.
+ * Under the same fault the lab's producers show what each acks setting loses, and the learner's program must lose nothing.
+ */
+public final class Acks extends Exercise {
+    static final List<String> SETTINGS = List.of("0", "1", "all");
+
+    public Acks() {
+        super(named("kafka/acks")
+                .on(KRaft.combined(3), Capability.PAUSE, Capability.KILL)
+                .given(draw -> draw.word("topic", "payments-").put("many", Integer.toString(AcksScenario.MANY)))
+                .asks(SETTINGS.stream().map(Acks::question).toArray(Question<?>[]::new))
+                .trial(3, trial -> new AcksScenario(trial).run()));
+    }
+
+    static Question<Boolean> question(String acks) {
+        return new Question<>(
+                "acks-" + acks,
+                Message.of("in these rounds, with acks={0}: can an acknowledged record be lost? yes or no", acks),
+                AnswerType.yesOrNo());
+    }
+
+    @Override
+    public List<Check> checks() {
+        String topic = "topic-keeps-three-copies";
+        String acknowledged = "records-are-acknowledged";
+        return List.of(
+                check(
+                        topic,
+                        "the topic has three replicas, and two must have a record",
+                        e -> AcksChecks.topic(e.lastTrial())),
+                check(
+                                acknowledged,
+                                "send reports each of " + AcksScenario.MANY + " records as acknowledged",
+                                e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
+                        .after(topic),
+                check(
+                                "no-acknowledged-record-is-lost",
+                                "send reports each acknowledged record, and none of them is lost when the leader dies",
+                                e -> AcksChecks.noneIsLost(e.lastTrial()))
+                        .after(acknowledged),
+                check(
+                                "you-foretold-the-losses",
+                                "you predicted what each acks can lose",
+                                e -> AcksChecks.predictions(e.lastTrial()))
+                        .after(acknowledged));
+    }
+}

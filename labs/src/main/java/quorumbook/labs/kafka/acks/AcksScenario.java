@@ -1,0 +1,200 @@
+package quorumbook.labs.kafka.acks;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Patience;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.probe.ReplicaProbe;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.program.Program;
+
+/** The learner's program sends without faults. Then the leader is killed in several rounds, until a reported record is lost. */
+final class AcksScenario {
+    static final int MANY = 1000;
+
+    static final Note<String> MINIMUM = Note.text("min.insync.replicas");
+    static final Note<Long> REPORTED_WITHOUT_FAULTS = Note.number("acknowledged in peace");
+    static final Note<String> END_WITHOUT_FAULTS = Note.text("end in peace");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration PROPAGATION = Duration.ofSeconds(2);
+    private static final int RECORDS_PER_ROUND = 300;
+
+    /** Twice the producers' delivery timeout, since the records of a small buffer expire in two waves. */
+    private static final Duration STANDSTILL = Sender.DELIVERY_TIMEOUT.multipliedBy(2);
+
+    /** Time for a program that waits for the new leader. If it takes longer, the round does not count. */
+    private static final Duration LAST_REPORTS = Duration.ofSeconds(30);
+
+    private final Trial trial;
+    private final Bench bench;
+    private final ReplicaProbe replicas;
+    private final String topic;
+
+    AcksScenario(Trial trial) {
+        this.trial = trial;
+        this.bench = trial.bench();
+        this.replicas = new ReplicaProbe(bench);
+        this.topic = trial.given("topic");
+    }
+
+    void run() throws Exception {
+        if (!replicas.brokersDown().isEmpty()) {
+            throw new ClusterException("every broker must run when the check begins; /resume or /start "
+                    + replicas.brokersDown().stream().map(NodeId::toString).collect(Collectors.joining(" ")));
+        }
+        Event.TopicSeen seen = TopicProbe.current(bench, topic);
+        bench.note(seen);
+        if (!seen.partitions().isEmpty()) {
+            Eventually.look(PROPAGATION, () -> TopicProbe.minimum(bench.admin(), topic), "2"::equals)
+                    .last()
+                    .ifPresent(minimum -> trial.note(MINIMUM, minimum));
+        }
+        trial.continueIf(trial.passes("topic-keeps-three-copies"));
+        awaitInSync(List.of(topic));
+        Map<TopicPartition, Long> begins = TopicProbe.ends(bench.admin(), seen);
+        trial.continueIf(sendsWithoutFaults());
+        int effective = 0;
+        for (int number = 1; effective < Round.NEEDED && number - effective <= Round.MAX_IDLE + 1; number++) {
+            trial.phase(Message.of("round {0}, the leader dies", number));
+            trial.note(Round.NUMBER, (long) number);
+            killLeader(number, effective == 0);
+            // Keys are of no interest here, and would only make the history larger.
+            List<Event.LogEntry> entries =
+                    TopicProbe.logFrom(begins, trial.cluster().bootstrapServers(), TopicProbe.ends(bench.admin(), seen))
+                            .stream()
+                            .map(entry -> new Event.LogEntry(
+                                    entry.partition(), entry.offset(), Optional.empty(), entry.value()))
+                            .toList();
+            trial.record(at -> new Event.LogSeen(at, topic, entries));
+            Round round = Round.all(Evidence.of(bench.history()).lastTrial()).get(number - 1);
+            if (!(round.verdict() instanceof Verdict.Pass)) {
+                return;
+            }
+            effective += round.wasEffective() ? 1 : 0;
+        }
+    }
+
+    /** A machine that freezes for three seconds costs a correct program some records, so a program that ended gets a second try. */
+    private boolean sendsWithoutFaults() throws NotRunnableException, InterruptedException {
+        trial.phase("your program sends without faults");
+        for (String letter : List.of("a", "d")) {
+            Sender sender = new Sender(trial, "sender 1", trial.number() + letter + "-", MANY);
+            Patience patience = bench.patience();
+            sender.send();
+            boolean ended = sender.awaitEnd(patience, TIMEOUT);
+            boolean all = sender.acknowledged() == MANY;
+            trial.note(
+                    END_WITHOUT_FAULTS,
+                    sender.worker().end().map(Program.End::inBrief).orElse("has not ended in time"));
+            trial.note(
+                    REPORTED_WITHOUT_FAULTS,
+                    (long) sender.acknowledged(),
+                    all ? Optional.empty() : Optional.of(patience.waited()));
+            sender.worker().close();
+            if (all || !ended) {
+                return all;
+            }
+        }
+        return false;
+    }
+
+    /** Two workers and the lab's producers send while both followers are paused. One worker is killed with the leader. */
+    private void killLeader(int round, boolean smallBuffer) throws Exception {
+        Event.PartitionSeen partition = awaitInSync(List.of(topic)).get(0);
+        int leader = partition.leader().orElseThrow();
+        List<Integer> brokers = partition.replicas().stream()
+                .map(Event.Replica::broker)
+                .sorted(Comparator.comparing(broker -> broker != leader))
+                .toList();
+        Sender survivor = sender("sender 2", "b", round);
+        Sender victim = sender("sender 3", "c", round);
+        try (ReferenceProducers ours = new ReferenceProducers(bench, Integer.toString(trial.number()), round)) {
+            List<String> topics =
+                    Stream.concat(ours.topics().stream(), Stream.of(topic)).toList();
+            survivor.prepare(NodeId.kafka(leader), smallBuffer);
+            victim.prepare(NodeId.kafka(leader), smallBuffer);
+            ours.layTopics(brokers);
+            awaitInSync(topics);
+            ours.open();
+            if (!Eventually.holds(
+                    TIMEOUT, () -> survivor.worker().isHeld() && victim.worker().isHeld())) {
+                throw new ClusterException("send did not return within " + TIMEOUT.toSeconds()
+                        + " s for one record, although it had for many.");
+            }
+            crashWhileFollowersArePaused(brokers, () -> {
+                ours.answerLastFetches();
+                Patience patience = bench.patience();
+                survivor.worker().release();
+                victim.worker().release();
+                ours.send();
+                patience.holds(
+                        STANDSTILL,
+                        () -> survivor.worker().end().isPresent()
+                                && victim.worker().end().isPresent());
+                trial.note(Round.SENDING, "over", Optional.of(patience.waited()));
+                victim.worker().kill();
+            });
+            if (!survivor.awaitEnd(bench.patience(), LAST_REPORTS)) {
+                trial.note(Round.SILENT, "for " + LAST_REPORTS.toSeconds() + " s");
+            }
+            trial.closeWorkers();
+            replicas.await(
+                    topics, TIMEOUT, "get a new leader", each -> each.leader().orElseThrow() != leader);
+            // A leader with too few replicas in sync hides its newest records (KIP-966).
+            awaitInSync(topics);
+            ours.noteLogs();
+        }
+    }
+
+    /** The values cannot be guessed, or a program could write them before the fault and only report them now. */
+    private Sender sender(String name, String letter, int round) {
+        return new Sender(
+                trial,
+                name,
+                "%d%s%d-%04x-"
+                        .formatted(trial.number(), letter, round, trial.random().nextInt(0x10000)),
+                RECORDS_PER_ROUND);
+    }
+
+    /** The leader is restarted at once; the others do not let it in before its old registration has expired. */
+    private void crashWhileFollowersArePaused(List<Integer> brokers, Trial.Action sending) throws Exception {
+        Fault crash = new Fault.Crash(NodeId.kafka(brokers.get(0)));
+        try {
+            trial.during(
+                    new Fault.Pause(NodeId.kafka(brokers.get(1))),
+                    () -> trial.during(new Fault.Pause(NodeId.kafka(brokers.get(2))), () -> {
+                        sending.run();
+                        List<Proof> killed = crash.inflict(trial.cluster());
+                        trial.record(at -> new Event.Inflicted(at, crash.words(), killed));
+                    }));
+        } finally {
+            List<Proof> started = crash.heal(trial.cluster());
+            if (!started.isEmpty()) {
+                trial.record(at -> new Event.Healed(at, crash.words(), started));
+            }
+        }
+    }
+
+    private List<Event.PartitionSeen> awaitInSync(List<String> topics) throws InterruptedException {
+        return replicas.await(topics, TIMEOUT, "get all its replicas in sync", ReplicaProbe::isFullyInSync);
+    }
+}

@@ -1,0 +1,146 @@
+package quorumbook.labs.kafka.acks;
+
+import static quorumbook.labs.kit.Verdicts.unknown;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.history.invariant.NoAcknowledgedRecordLost;
+import quorumbook.labs.history.invariant.SentRecords;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Trial;
+
+/**
+ * One death of the leader.
+ *
+ * @param until the trial up to the end of this round, since a record may be lost in a later round than it was acknowledged in
+ */
+record Round(int number, Evidence until, Evidence within) {
+    /** One with a small buffer, and one that kills the leader that the first has elected. */
+    static final int NEEDED = 2;
+
+    /** How many rounds may be without effect before the trial gives up. */
+    static final int MAX_IDLE = 2;
+
+    static final Note<Long> NUMBER = Note.number("round");
+    static final Note<String> SILENT = Note.text("silent after the leader's death");
+
+    /** Carries the processor time that was available while the followers were paused. */
+    static final Note<String> SENDING = Note.text("sending under the fault");
+
+    static final Note<Fates> FATES = new Note<>("fates", Fates::parse, Fates::toString);
+
+    /** What a worker's producers had told it when {@code send} ended. */
+    record Fates(String sender, int records, int told, int acknowledged) {
+        private static final Pattern STORED = Pattern.compile("(.+): (\\d+) records, (\\d+) told, (\\d+) acknowledged");
+
+        private static Fates parse(String text) {
+            MatchResult found = STORED.matcher(text).results().findFirst().orElseThrow();
+            return new Fates(
+                    found.group(1),
+                    Integer.parseInt(found.group(2)),
+                    Integer.parseInt(found.group(3)),
+                    Integer.parseInt(found.group(4)));
+        }
+
+        @Override
+        public String toString() {
+            return "%s: %d records, %d told, %d acknowledged".formatted(sender, records, told, acknowledged);
+        }
+    }
+
+    static List<Round> all(Evidence trial) {
+        List<Event> events = trial.history().events();
+        List<Event.Noted> begins = trial.events(NUMBER);
+        List<Round> rounds = new ArrayList<>();
+        for (int at = 0; at < begins.size() && NUMBER.read(begins.get(at)) == at + 1; at++) {
+            int end = at + 1 < begins.size() ? events.indexOf(begins.get(at + 1)) : events.size();
+            rounds.add(new Round(at + 1, trial.part(0, end), trial.part(events.indexOf(begins.get(at)), end)));
+        }
+        return rounds;
+    }
+
+    /** Passes if the program reported exactly what was acknowledged, and all of it survived. */
+    Verdict verdict() {
+        String topic = until.given("topic");
+        Verdict kept = SentRecords.of(within.history(), topic).isEmpty()
+                ? unknown("{0} was not read after the leader had died in round {1}", topic, number)
+                : until.satisfies(new NoAcknowledgedRecordLost(topic, AcksScenario.MANY));
+        if (kept instanceof Verdict.Fail lost) {
+            return new Verdict.Fail(
+                    Message.of("every record that send reported is in {0}", topic),
+                    Message.of(
+                            "round {0} lost records that your program had reported as acknowledged, such as {1}",
+                            number, firstLost(topic)),
+                    lost.see(),
+                    lost.events());
+        }
+        // Nothing is known about producers that the program made without producer(…), so nothing is demanded of those.
+        for (Event.Noted noted : within.events(FATES)) {
+            Fates fates = FATES.read(noted);
+            if (fates.told() < fates.records()) {
+                return within.expected("send sends every record, and returns when the outcome of each is known")
+                        .at(noted)
+                        .actual("it ended when some were still in flight, or not sent yet");
+            }
+            if (fates.acknowledged()
+                    > within.all(Event.Invoked.class).stream()
+                            .filter(send -> send.client().equals(fates.sender()))
+                            .count()) {
+                return within.expected("send reports every record that was acknowledged, also when the leader dies")
+                        .at(noted)
+                        .actual("some were acknowledged, and it did not report them");
+            }
+        }
+        return kept;
+    }
+
+    private List<String> firstLost(String topic) {
+        Map<String, String> first = new TreeMap<>();
+        Comparator<String> byNumber =
+                Comparator.comparing(value -> Integer.parseInt(value.substring(value.lastIndexOf('-') + 1)));
+        SentRecords.of(until.history(), topic)
+                .orElseThrow()
+                .lost()
+                .forEach(send -> first.merge(
+                        send.client(), send.request().value().orElseThrow(), BinaryOperator.minBy(byNumber)));
+        return first.entrySet().stream()
+                .map(entry -> Message.of("{0} of {1}", entry.getValue(), entry.getKey()))
+                .toList();
+    }
+
+    /** The topic of the lab's own producer with that setting. */
+    String referenceTopic(String acks) {
+        return ReferenceProducers.topic(acks, until.find(Trial.NUMBER).orElse(""), number);
+    }
+
+    int lost(String acks) {
+        return SentRecords.of(within.history(), referenceTopic(acks))
+                .map(sent -> sent.lost().size())
+                .orElse(0);
+    }
+
+    int acknowledged(String acks) {
+        return SentRecords.of(within.history(), referenceTopic(acks))
+                .map(sent -> sent.acknowledged().size())
+                .orElse(0);
+    }
+
+    /** Whether it lost records that only the leader had acknowledged, and the program ended: a silent one may still report a lost record. */
+    boolean wasEffective() {
+        // A starved program may have sent nothing before the fault was over.
+        boolean starved = within.events(SENDING).stream()
+                .anyMatch(noted -> noted.inVain().flatMap(Waited::doubt).isPresent());
+        return lost("1") > 0 && !within.has(SILENT) && !starved;
+    }
+}

@@ -1,0 +1,134 @@
+package quorumbook.labs.kafka.acks;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import quorumbook.labs.Patience;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Outcome;
+import quorumbook.labs.history.Recorder;
+import quorumbook.labs.history.Request;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.program.Report;
+
+/** A worker that calls the learner's {@code send}. What it reports as acknowledged is recorded as acknowledged, rightly or not. */
+final class Sender {
+    /** Imposed on the program's producers, so that a program with long timeouts also meets failed records. */
+    static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A report that is not about one of its records. */
+    static final Note<String> OTHER_REPORT = Note.text("strange report");
+
+    /** A program that sends one record at a time may take minutes, but not hours. */
+    private static final int MAX_WAITS = 5;
+
+    /** With room for some twenty records, the first ones fail and the last do not, which exposes a program that checks only the last. */
+    private static final String SMALL_BUFFER = ", \"buffer.memory\", 500, \"batch.size\", 500";
+
+    private static final String UNDER_FAULT = """
+        {
+            quorumbook.agent.GivenKafka.atMost(java.util.Map.of("delivery.timeout.ms", {0}, "request.timeout.ms", 1000{1}));
+            {2};
+            report("ready");
+            try { {3}; } finally { report("fates", quorumbook.agent.GivenKafka.fates("{4}")); }
+        }""";
+
+    private final Trial trial;
+    private final Worker worker;
+    private final String stem;
+    private final String warmUpStem;
+    private final int count;
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+    Sender(Trial trial, String name, String stem, int count) {
+        this.trial = trial;
+        this.stem = stem;
+        this.warmUpStem = stem.substring(0, stem.indexOf('-') + 1) + "warm-";
+        this.count = count;
+        this.worker = trial.worker(name).onReport(this::record);
+    }
+
+    Worker worker() {
+        return worker;
+    }
+
+    int acknowledged() {
+        return acknowledged.size();
+    }
+
+    /** One record comes first, so that a method that works only once is found out without a fault. */
+    void send() throws NotRunnableException, InterruptedException {
+        worker.connectTo(new Reach("", trial.cluster().bootstrapServers()))
+                .start(new Call("send", Message.of("{ {0}; {1}; }", call(warmUpStem, 1), call(stem, count))));
+    }
+
+    /** Sends one record to load the classes, and holds the worker. It knows only the leader, which alone answers after its release. */
+    void prepare(NodeId leader, boolean smallBuffer) throws NotRunnableException, InterruptedException {
+        String java = Message.of(
+                UNDER_FAULT,
+                DELIVERY_TIMEOUT.toMillis(),
+                smallBuffer ? SMALL_BUFFER : "",
+                call(warmUpStem, 1),
+                call(stem, count),
+                stem);
+        worker.connectTo(new Reach("", trial.cluster().client(leader).toString()))
+                .holdAt(report -> report.what().equals("ready"))
+                .start(new Call("send", java));
+    }
+
+    private String call(String first, int records) {
+        return Call.of("send", trial.given("topic"), first, records).java();
+    }
+
+    private void record(Report report) {
+        String value = report.value();
+        if (report.what().equals("fates") && value.matches("\\d{1,6} \\d{1,6}")) {
+            trial.note(
+                    Round.FATES,
+                    new Round.Fates(
+                            worker.name(),
+                            count,
+                            Integer.parseInt(value.split(" ")[0]),
+                            Integer.parseInt(value.split(" ")[1])));
+        } else if (report.what().equals("acknowledged")
+                && value.matches(Pattern.quote(stem) + "\\d{1,6}")
+                && Integer.parseInt(value.substring(stem.length())) < count) {
+            if (acknowledged.add(value)) {
+                Recorder recorder = trial.bench().journal();
+                recorder.end(
+                        recorder.invoke(
+                                worker.name(),
+                                new Request(
+                                        Request.What.SEND,
+                                        trial.given("topic"),
+                                        Optional.empty(),
+                                        Optional.of(value),
+                                        Map.of())),
+                        Outcome.ok());
+            }
+        } else if (!report.what().equals("ready") && !value.startsWith(warmUpStem)) {
+            trial.note(OTHER_REPORT, (report.what() + " " + value).strip());
+        }
+    }
+
+    /** Waits again after a timeout if the program has reported something meanwhile. Returns whether it ended. */
+    boolean awaitEnd(Patience patience, Duration silence) throws InterruptedException {
+        int before = -1;
+        for (int waits = 0; waits < MAX_WAITS && acknowledged() > before; waits++) {
+            before = acknowledged();
+            if (worker.awaitEnd(patience, silence).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,178 @@
+package quorumbook.labs.kafka.controllerelection;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Actions;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+
+/** Which broker was killed, which took over, and what the deletion by hand did. */
+final class ControllerChecks {
+    static final String RESET = "/reset starts again with fresh servers";
+
+    private ControllerChecks() {}
+
+    /** Turns a failure into unknown if a broker lost its session by itself, or if the lab's watches have a gap. */
+    static Verdict unlessDisturbed(Evidence evidence, Verdict verdict) {
+        if (!(verdict instanceof Verdict.Fail)) {
+            return verdict;
+        }
+        Reigns terms = Reigns.of(evidence.history());
+        boolean gap = terms.all().stream()
+                .limit(Math.max(0, terms.all().size() - 1))
+                .anyMatch(term -> term.end().isEmpty());
+        return terms.collapsed()
+                .map(term -> unknownThen(
+                        RESET, "the session of {0} ended by itself, as it does on a busy machine", broker(term)))
+                .orElse(
+                        gap
+                                ? unknownThen(RESET, "the lab's client was disconnected when a controller's term ended")
+                                : verdict);
+    }
+
+    private static NodeId broker(Reign term) {
+        return NodeId.kafka(term.broker().orElseThrow());
+    }
+
+    static Succession succession(Evidence evidence) {
+        return require(Succession.of(evidence.history()), "no controller was seen to be killed");
+    }
+
+    private static Failure expected(Evidence evidence, int index, String template, Object... arguments) {
+        return evidence.expected(template, arguments)
+                .see("zk get -s /controller")
+                .at(evidence.history().events().get(index));
+    }
+
+    static Verdict wasKilled(Evidence evidence) {
+        List<Reign> terms = Reigns.of(evidence.history()).all();
+        require(!terms.isEmpty(), "no controller was seen");
+        Optional<Succession> succession = Succession.of(evidence.history());
+        if (succession.isPresent()) {
+            return pass(
+                    "kafka{0} was the controller, and was killed",
+                    succession.get().broker());
+        }
+        Failure failure = evidence.expected("the broker that /controller names is killed")
+                .see("zk get -s /controller")
+                .at(Event.Done.class);
+        Verdict verdict = evidence.actions()
+                .last()
+                .map(done -> failure.actual(
+                        instead(done, terms), Actions.node(done), done.proof().verb()))
+                .orElseGet(() -> failure.actual("nothing was done to any server"));
+        // If no broker was killed, it does not matter which one was the controller.
+        return evidence.actions().of(Verb.KILLED).nodes().stream().anyMatch(node -> node.kind() == NodeId.Kind.KAFKA)
+                ? unlessDisturbed(evidence, verdict)
+                : verdict;
+    }
+
+    private static String instead(Event.Done done, List<Reign> terms) {
+        if (Actions.node(done).kind() == NodeId.Kind.ZK) {
+            return "{0} was {1}: a server of ZooKeeper; the controller is a broker";
+        }
+        return Actions.verb(done) != Verb.KILLED
+                        && terms.stream()
+                                .anyMatch(term -> term.isBy(Actions.node(done).number()))
+                ? "{0} was {1}, not killed: it could close its session, or may come back"
+                : "{0} was {1}, which was not the controller then";
+    }
+
+    static Verdict anotherTookOver(Evidence evidence) {
+        Succession succession = succession(evidence);
+        Reign ended = succession.ended();
+        String expected = "/controller goes with the session of kafka{0}, and another broker creates it";
+        if (ended.wasRemovedEarlier()) {
+            return expected(evidence, ended.end().orElseThrow().index(), expected, succession.broker())
+                    .actual("it was deleted while the session of kafka{0} had not ended yet", succession.broker());
+        }
+        Reign next = require(
+                succession.successor().filter(term -> ended.end().isPresent()), "no other controller has come yet");
+        if (next.broker().isEmpty()) {
+            return expected(evidence, next.firstSeen(), expected, succession.broker())
+                    .actual("it was created by a session that is no broker's");
+        }
+        long millis = Duration.between(
+                        evidence.history().events().get(succession.killed()).at(), next.at())
+                .toMillis();
+        return pass(
+                "{0} created /controller {1} ms after the kill of kafka{2}, epoch {3}",
+                broker(next), millis, succession.broker(), requireNextEpoch(ended, next));
+    }
+
+    private static long requireNextEpoch(Reign before, Reign after) {
+        if (before.epoch().isEmpty() || after.epoch().isEmpty()) {
+            throw stopWith(unknownThen(RESET, "the epoch of a controller was not seen"));
+        }
+        long epoch = after.epoch().getAsLong();
+        if (epoch != before.epoch().getAsLong() + 1) {
+            throw stopWith(unknownThen(
+                    RESET,
+                    "/controller_epoch went from {0} to {1}: a controller came and went unseen, or somebody set it",
+                    before.epoch().getAsLong(),
+                    epoch));
+        }
+        return epoch;
+    }
+
+    static Verdict deletedByHand(Evidence evidence) {
+        Succession succession = succession(evidence);
+        if (succession.deleted().isEmpty()) {
+            Reign last = succession.reigns().last().orElseThrow();
+            Failure failure = expected(
+                    evidence,
+                    last.firstSeen(),
+                    "after the kill you delete /controller while its broker lives, and a controller comes back");
+            if (last.wasSet()) {
+                return failure.actual(
+                        "it was set, not deleted: the same owner, the same epoch, and nobody was elected");
+            }
+            return failure.actual(
+                    last.begun() > succession.successor().map(Reign::begun).orElse(Long.MAX_VALUE)
+                            ? "it went when its broker did, or was deleted after that"
+                            : "it is still the one that was created after the kill");
+        }
+        Reign deleted = succession.deleted().orElseThrow();
+        Reign next = succession
+                .afterDeletion()
+                .orElseThrow(
+                        () -> stopWith(
+                                unknownThen(
+                                        "/reset; /await before the deletion waits until all brokers watch it",
+                                        "no broker has created /controller since it was deleted: one that does not watch it yet misses its end")));
+        return next.broker().isEmpty()
+                ? expected(evidence, next.firstSeen(), "a broker creates /controller again")
+                        .actual("a session that is no broker's did")
+                : pass(
+                        "{0} created /controller again after that of {1} was deleted, epoch {2}",
+                        broker(next), broker(deleted), requireNextEpoch(deleted, next));
+    }
+
+    static Verdict isGenuine(Evidence evidence) {
+        if (Sights.of(evidence.history().events())
+                .last(ControllerZnodes.CONTROLLER)
+                .isEmpty()) {
+            return unknownThen("/cluster shows which brokers run; " + RESET, "there is no /controller");
+        }
+        Reign last = Reigns.of(evidence.history()).last().orElseThrow();
+        if (last.wasSet()) {
+            return expected(evidence, last.firstSeen(), "/controller as its broker wrote it")
+                    .actual(
+                            "it was set since: a controller that reads another id there resigns, and nobody is elected while the znode exists");
+        }
+        return last.broker().isPresent()
+                ? pass("{0} owns /controller, and wrote it once", broker(last))
+                : expected(evidence, last.firstSeen(), "/controller belongs to the session of a broker")
+                        .actual("no broker's session owns it");
+    }
+}

@@ -1,0 +1,147 @@
+package quorumbook.labs.kafka.controllerelection;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.zookeeper.KeeperException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Question;
+
+/**
+ * In ZooKeeper mode, the broker that creates one ephemeral znode first is the controller. The lab watches that znode from the start,
+ * so it knows the transactions that began and ended each controller's term.
+ */
+public final class ControllerElection extends Exercise {
+    static final int BROKERS = 3;
+
+    /** A submission names the broker to kill, so the first controller must not be left to chance. */
+    private static final int FIRST_CONTROLLER = 2;
+
+    enum Wait {
+        AT_ONCE,
+        SESSION
+    }
+
+    private static final AnswerType<Wait> WAIT = AnswerType.oneOf(
+            "at-once or session",
+            "session",
+            Map.of(
+                    "at-once",
+                    Wait.AT_ONCE,
+                    "at once",
+                    Wait.AT_ONCE,
+                    "now",
+                    Wait.AT_ONCE,
+                    "session",
+                    Wait.SESSION,
+                    "session-timeout",
+                    Wait.SESSION));
+    static final Question<String> RULE = new Question<>(
+            "what-decides",
+            "What decides who is the next controller: first, highest, lowest or zxid?",
+            AnswerType.oneOf("highest", "lowest", "first", "zxid"));
+    static final Question<Wait> AFTER_KILL = new Question<>(
+            "wait-after-kill", "After the kill, when is there another controller: at-once or session?", WAIT);
+    static final Question<Wait> AFTER_DELETE = new Question<>(
+            "wait-after-delete", "After the deletion by hand, when is there one again: at-once or session?", WAIT);
+    static final Question<Long> EPOCH = new Question<>(
+            "epoch-grows-by", "By how much is the number in /controller_epoch higher after both?", AnswerType.number());
+    static final Question<Integer> NEW_LEADER = new Question<>(
+            "new-partition-leader", "Which broker leads the partition that the killed one led?", AnswerType.broker());
+
+    public ControllerElection() {
+        super(named("kafka/controller-election")
+                .on(new KafkaOnZooKeeper(BROKERS, Ensemble.of(3)), Capability.KILL)
+                .given(draw -> draw.word("topic", "trades-"))
+                .asks(RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)
+                .setUp(ControllerElection::setUp)
+                .inspect(bench -> new ControllerZnodes(bench).settled()));
+    }
+
+    @Override
+    public void warm(Bench bench) throws KeeperException, InterruptedException {
+        new ControllerZnodes(bench).makeControllerByAHeadStart(FIRST_CONTROLLER);
+    }
+
+    private static void setUp(Bench bench) throws KeeperException, ExecutionException, InterruptedException {
+        Map<Integer, List<Integer>> replicas = IntStream.range(0, BROKERS)
+                .boxed()
+                .collect(Collectors.toMap(partition -> partition, ControllerElection::replicas));
+        bench.admin()
+                .createTopics(List.of(new NewTopic(bench.given().value("topic"), replicas)))
+                .all()
+                .get();
+        ControllerZnodes znodes = new ControllerZnodes(bench);
+        znodes.makeController(FIRST_CONTROLLER);
+        znodes.awaitLeaders();
+        znodes.watch();
+    }
+
+    /** Partition 0 is on brokers 1, 2, 3, partition 1 on 2, 3, 1, and so on. */
+    static List<Integer> replicas(int partition) {
+        return IntStream.range(0, BROKERS)
+                .mapToObj(place -> (partition + place) % BROKERS + 1)
+                .toList();
+    }
+
+    /** If the znode is deleted before the brokers watch it again, no controller may ever be elected. */
+    @Override
+    public boolean isAtRest(Bench bench) throws KeeperException, InterruptedException {
+        return new ControllerZnodes(bench).isReadyForAnElection();
+    }
+
+    @Override
+    public List<Check> checks() {
+        String killed = "controller-was-killed";
+        String took = "another-took-over";
+        String deleted = "deleted-by-hand";
+        return List.of(
+                check(killed, "the broker that was the controller was killed", ControllerChecks::wasKilled),
+                check(
+                                took,
+                                "another broker took over when the dead one's session had ended, one epoch higher",
+                                undisturbed(ControllerChecks::anotherTookOver))
+                        .after(killed),
+                check(
+                                deleted,
+                                "/controller was deleted while its broker lived, and came back one epoch higher",
+                                undisturbed(ControllerChecks::deletedByHand))
+                        .after(took),
+                safety(
+                        "controller-is-a-real-one",
+                        "/controller is as the controller itself wrote it",
+                        undisturbed(ControllerChecks::isGenuine)),
+                check(
+                        "answers-were-sealed-in-time",
+                        "your answers were locked in before the kill",
+                        e -> PredictionChecks.deadline(e).metBy(e, RULE, AFTER_KILL, AFTER_DELETE, EPOCH, NEW_LEADER)),
+                check("you-know-who-is-next", "you know what decides who is next", undisturbed(PredictionChecks::rule))
+                        .after(took),
+                check(
+                                "you-foretold-the-waits",
+                                "you predicted how long each takes",
+                                undisturbed(PredictionChecks::waits))
+                        .after(deleted),
+                check("you-foretold-the-epoch", "you predicted the epoch", undisturbed(PredictionChecks::epoch))
+                        .after(deleted),
+                check(
+                                "you-foretold-the-leader",
+                                "you predicted who leads the dead broker's partition",
+                                undisturbed(PredictionChecks::leader))
+                        .after(took));
+    }
+
+    private static Judge undisturbed(Judge judge) {
+        return evidence -> ControllerChecks.unlessDisturbed(evidence, judge.verdict(evidence));
+    }
+}

@@ -1,0 +1,5 @@
+/** The exercise kafka/controller-election. */
+@NullMarked
+package quorumbook.labs.kafka.controllerelection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package quorumbook.labs.kafka.nminusone;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Outcome;
+import quorumbook.labs.history.Request;
+import quorumbook.labs.kafka.nminusone.NMinusOne.Topic;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.probe.ReplicaProbe;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.workload.KafkaSender;
+
+/**
+ * Kills the brokers one by one, writes and reads each time, and restarts them. A leader whose ISR is below the minimum cannot
+ * advance its high watermark (KIP-966), so the last broker alive must already be the leader, or the newest records stay hidden.
+ */
+final class KillScenario {
+    /** The number of dead brokers from here on, or {@link #ALL_BACK}. */
+    static final Note<String> DEAD = Note.text("dead-brokers");
+
+    static final String ALL_BACK = "all";
+    static final int RECORDS = 5;
+
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final int NO_ANSWER_MILLIS = 2_000;
+    private static final Map<String, Object> TIMEOUTS = Map.of(
+            "request.timeout.ms",
+            NO_ANSWER_MILLIS - 500,
+            "delivery.timeout.ms",
+            NO_ANSWER_MILLIS,
+            "max.block.ms",
+            NO_ANSWER_MILLIS);
+
+    private final Trial trial;
+    private final Bench bench;
+    private final Admin admin;
+    private final List<String> topics;
+    private final KafkaSender sender;
+    private int sent;
+
+    KillScenario(Trial trial) {
+        this.trial = trial;
+        this.bench = trial.bench();
+        this.admin = bench.admin();
+        this.topics =
+                Stream.of(Topic.values()).map(topic -> topic.in(bench.given())).toList();
+        this.sender = trial.closeAtEnd(
+                KafkaSender.open("writer", trial.cluster().bootstrapServers(), "all", TIMEOUTS, bench.journal()));
+    }
+
+    void run() throws Exception {
+        List<Integer> all = List.of(1, 2, 3);
+        testWith(all);
+        sender.close();
+        trial.phase("all brokers come back");
+        awaitInSync(all, Duration.ofSeconds(60));
+        trial.note(DEAD, ALL_BACK);
+        for (String topic : topics) {
+            read(topic);
+        }
+    }
+
+    private void testWith(List<Integer> alive) throws Exception {
+        String dead = Integer.toString(NMinusOne.BROKERS - alive.size());
+        trial.phase(dead + " of 3 brokers dead");
+        if (alive.isEmpty()) {
+            trial.note(DEAD, dead);
+            tryWithoutBrokers();
+            return;
+        }
+        int leader = awaitInSync(alive, Duration.ofSeconds(20)).get(1).leader().orElseThrow();
+        trial.note(DEAD, dead);
+        for (Topic topic : Topic.values()) {
+            write(topic.in(bench.given()), topic.minimum() <= alive.size());
+            read(topic.in(bench.given()));
+        }
+        // First the leader of the topic with a minimum of two, then its follower, then the last one.
+        int victim = alive.size() == 2 ? alive.get(1 - alive.indexOf(leader)) : leader;
+        trial.during(
+                new Fault.Crash(NodeId.kafka(victim)),
+                () -> testWith(alive.stream().filter(broker -> broker != victim).toList()));
+    }
+
+    private List<Event.PartitionSeen> awaitInSync(List<Integer> brokers, Duration timeout) throws InterruptedException {
+        List<Event.PartitionSeen> partitions = new ReplicaProbe(bench)
+                .await(
+                        topics,
+                        timeout,
+                        "get the ISR " + brokers,
+                        partition -> ReplicaProbe.inSync(partition).equals(brokers));
+        partitions.forEach(bench::note);
+        return partitions;
+    }
+
+    /** Retries while the producer looks for the leader. With enough brokers a refusal is retried too: a busy one can drop out of the ISR. */
+    private void write(String topic, boolean enoughAlive) throws InterruptedException {
+        boolean taken = Eventually.look(
+                        ANSWER,
+                        Duration.ofMillis(200),
+                        () -> send(topic).get(ANSWER.toMillis(), TimeUnit.MILLISECONDS),
+                        outcome -> outcome instanceof Outcome.Ok || (!enoughAlive && outcome instanceof Outcome.Failed))
+                .last()
+                .filter(Outcome.Ok.class::isInstance)
+                .isPresent();
+        for (int more = 1; taken && more < RECORDS; more++) {
+            Future<Outcome> unused = send(topic);
+        }
+        sender.flush();
+    }
+
+    private Future<Outcome> send(String topic) {
+        sent++;
+        return sender.send(topic, "n", "record-" + sent);
+    }
+
+    private void read(String topic) throws InterruptedException {
+        long operation = bench.journal().invoke("reader", Request.read(topic));
+        Eventually.Sight<Event.LogSeen> log =
+                Eventually.look(ANSWER, () -> TopicProbe.log(bench, topic), found -> true);
+        log.last().ifPresent(bench::note);
+        bench.journal()
+                .end(operation, log.satisfied() ? Outcome.ok() : new Outcome.Unknown(String.valueOf(log.failure())));
+    }
+
+    /** All requests run at once, because each takes its full timeout. */
+    private void tryWithoutBrokers() throws InterruptedException {
+        Map<Long, Future<?>> reads = new LinkedHashMap<>();
+        for (String topic : topics) {
+            reads.put(
+                    bench.journal().invoke("reader", Request.read(topic)),
+                    admin.listOffsets(
+                                    Map.of(new TopicPartition(topic, 0), OffsetSpec.latest()),
+                                    new ListOffsetsOptions().timeoutMs(NO_ANSWER_MILLIS))
+                            .all());
+            Future<Outcome> unused = send(topic);
+        }
+        for (Map.Entry<Long, Future<?>> read : reads.entrySet()) {
+            try {
+                read.getValue().get();
+                bench.journal().end(read.getKey(), Outcome.ok());
+            } catch (ExecutionException e) {
+                bench.journal()
+                        .end(
+                                read.getKey(),
+                                new Outcome.Unknown(Cause.of(e).getClass().getSimpleName()));
+            }
+        }
+        sender.flush();
+    }
+}

@@ -1,0 +1,142 @@
+package quorumbook.labs.kafka.nminusone;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Trial;
+
+/**
+ * Three replicas tolerate two failures: that holds for what was written, not for writing. The learner fills in a table for 0 to 3
+ * dead brokers and kills two by hand. Then the trial kills all, one by one. The controller is a separate node so that it survives.
+ */
+public final class NMinusOne extends Exercise {
+    static final int BROKERS = 3;
+
+    private static final String ROW = " with 0, 1, 2 and 3 dead brokers? Four times yes or no.";
+    private static final AnswerType<List<Boolean>> CELLS = AnswerType.of(
+            "yes or no for 0, 1, 2 and 3 dead brokers",
+            "no yes no yes",
+            answer -> Optional.of(AnswerType.words(answer))
+                    .filter(words -> words.size() == BROKERS + 1
+                            && words.stream().allMatch(word -> word.matches("yes|y|true|no|n|false")))
+                    .map(words -> words.stream()
+                            .map(word -> word.matches("yes|y|true"))
+                            .toList()));
+    private static final AnswerType<List<String>> NUMBERS = AnswerType.of(
+            "the numbers of brokers",
+            "1 2 3",
+            answer -> Optional.of(AnswerType.words(answer.replaceAll("(kafka|broker)-?", " ")))
+                    .filter(words -> words.stream().allMatch(word -> word.matches("[1-3]")))
+                    .map(words -> List.copyOf(new TreeSet<>(words))));
+
+    static final List<Row> TABLE = List.of(
+            row("writes-min-1", true, Topic.ONE, "min.insync.replicas=1: is a write with acks=all taken"),
+            row("writes-min-2", true, Topic.TWO, "min.insync.replicas=2: is a write with acks=all taken"),
+            row("reads-min-1", false, Topic.ONE, "min.insync.replicas=1: can everything be read"),
+            row("reads-min-2", false, Topic.TWO, "min.insync.replicas=2: can everything be read"));
+    static final Question<Long> LOST = new Question<>(
+            "lost", "All three come back. How many of the acknowledged records are lost?", AnswerType.number());
+    static final List<Question<List<String>>> IN_SYNC = List.of(
+            new Question<>(
+                    "in-sync-1", "One broker was killed. Which ones are in sync, once it has left the ISR?", NUMBERS),
+            new Question<>("in-sync-2", "A second one was killed. Which ones are in sync now?", NUMBERS));
+
+    static final List<String> PRECONDITIONS = List.of(
+            "every-broker-runs",
+            "a-replica-on-each-broker",
+            "minimum-is-as-asked",
+            "table-is-filled-in",
+            "two-died-by-your-hand");
+
+    record Row(Question<List<Boolean>> question, boolean writes, Topic topic) {}
+
+    /** The two topics, named after their min.insync.replicas. */
+    enum Topic {
+        ONE,
+        TWO;
+
+        String key() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String in(Given given) {
+            return given.value(key());
+        }
+
+        int minimum() {
+            return this == ONE ? 1 : 2;
+        }
+    }
+
+    public NMinusOne() {
+        super(named("kafka/n-minus-one")
+                .on(KRaft.separate(BROKERS, 1), Capability.KILL)
+                .given(draw -> draw.word("one", "one-").word("two", "two-"))
+                .asks(TABLE.stream().map(Row::question).toArray(Question<?>[]::new))
+                .asks(LOST, IN_SYNC.get(0), IN_SYNC.get(1))
+                .trial(0, NMinusOne::trial));
+    }
+
+    private static Row row(String id, boolean writes, Topic topic, String text) {
+        return new Row(new Question<>(id, text + ROW, CELLS), writes, topic);
+    }
+
+    /** The experiment takes half a minute, so it runs only when there is something to compare it with. */
+    private static void trial(Trial trial) throws Exception {
+        new Replicas(trial.bench()).record(trial);
+        trial.continueIf(trial.passes(PRECONDITIONS.toArray(String[]::new)));
+        new KillScenario(trial).run();
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
+        return IN_SYNC.stream().anyMatch(each -> each.id().equals(question))
+                ? new Replicas(bench).situation()
+                : Map.of();
+    }
+
+    @Override
+    public boolean isAtRest(Bench bench) throws ExecutionException, InterruptedException {
+        return new Replicas(bench).isAtRest();
+    }
+
+    @Override
+    public List<Check> checks() {
+        String runs = "every-broker-runs";
+        String replicas = "a-replica-on-each-broker";
+        return List.of(
+                safety(runs, "every broker runs when the check begins", SetUpChecks::everyBrokerRuns),
+                check(
+                                replicas,
+                                "both topics have one partition, with a replica on each broker",
+                                SetUpChecks::aReplicaOnEachBroker)
+                        .after(runs),
+                check(
+                                "minimum-is-as-asked",
+                                "one topic asks for 1 in-sync replica, the other one for 2",
+                                SetUpChecks::minimums)
+                        .after(replicas),
+                check("table-is-filled-in", "your table has its five rows", SetUpChecks::tableIsFilledIn),
+                check("two-died-by-your-hand", "you killed two brokers, one by one", SetUpChecks::twoWereKilled)
+                        .after(replicas),
+                check(
+                        "table-is-as-foretold",
+                        "writes and reads went as your table says",
+                        e -> TableChecks.of(e).table()),
+                check(
+                        "loss-is-as-foretold",
+                        "you predicted how much is lost",
+                        e -> TableChecks.of(e).loss()));
+    }
+}

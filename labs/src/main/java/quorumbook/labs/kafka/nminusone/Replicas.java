@@ -1,0 +1,119 @@
+package quorumbook.labs.kafka.nminusone;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kafka.nminusone.NMinusOne.Topic;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.probe.ReplicaProbe;
+import quorumbook.labs.probe.TopicProbe;
+
+/** Reads the state of the exercise's two topics. The broker that the lab asks may learn of a change later than the learner's. */
+record Replicas(Bench bench) {
+    static final Note<List<String>> DOWN = Note.words("brokers-down", ", ");
+
+    /** The subject is the topic's name. */
+    static final Note<String> MINIMUM = Note.text("minimum-of-");
+
+    /** In a prediction's situation; the subject is the topic's key. */
+    static final Note<List<String>> IN_SYNC = Note.words("in-sync-", " ");
+
+    private static final Duration PROPAGATION = Duration.ofSeconds(2);
+    private static final Duration CATCHING_UP = Duration.ofSeconds(10);
+
+    private List<String> down() {
+        return new ReplicaProbe(bench)
+                .brokersDown().stream().map(NodeId::toString).toList();
+    }
+
+    static List<String> alive(List<String> down) {
+        return IntStream.rangeClosed(1, NMinusOne.BROKERS)
+                .filter(number -> !down.contains("kafka" + number))
+                .mapToObj(Integer::toString)
+                .toList();
+    }
+
+    private List<Event.PartitionSeen> partitions(Topic topic) throws ExecutionException, InterruptedException {
+        return new ReplicaProbe(bench).partitions(topic.in(bench.given()));
+    }
+
+    void record(Trial trial) throws InterruptedException {
+        List<String> down = down();
+        trial.note(DOWN, down);
+        for (Topic topic : down.isEmpty() ? List.of(Topic.values()) : List.<Topic>of()) {
+            String name = topic.in(bench.given());
+            if (Eventually.look(
+                            PROPAGATION,
+                            () -> partitions(topic),
+                            found ->
+                                    found.size() == 1 && found.get(0).replicas().size() == NMinusOne.BROKERS)
+                    .last()
+                    .orElse(List.of())
+                    .isEmpty()) {
+                continue;
+            }
+            Eventually.look(
+                            CATCHING_UP,
+                            () -> partitions(topic),
+                            found -> !found.isEmpty() && found.stream().allMatch(ReplicaProbe::isFullyInSync))
+                    .last()
+                    .orElse(List.of())
+                    .forEach(bench::note);
+            Eventually.look(
+                            PROPAGATION,
+                            () -> TopicProbe.minimum(bench.admin(), name),
+                            Integer.toString(topic.minimum())::equals)
+                    .last()
+                    .ifPresent(value -> trial.note(MINIMUM.of(name), value));
+        }
+    }
+
+    Map<String, String> situation() throws InterruptedException {
+        Map<String, String> situation = new LinkedHashMap<>();
+        List<String> down = down();
+        DOWN.put(situation, down);
+        for (Topic topic : Topic.values()) {
+            Eventually.look(
+                            PROPAGATION,
+                            () -> partitions(topic).stream()
+                                    .flatMap(partition -> ReplicaProbe.inSync(partition).stream())
+                                    .sorted()
+                                    .distinct()
+                                    .map(String::valueOf)
+                                    .toList(),
+                            alive(down)::equals)
+                    .last()
+                    .ifPresent(found -> IN_SYNC.of(topic.key()).put(situation, found));
+        }
+        return situation;
+    }
+
+    /** A dead broker stays in the ISR for some seconds, and a restarted one needs time to return to it. */
+    boolean isAtRest() throws ExecutionException, InterruptedException {
+        List<String> alive = alive(down());
+        if (alive.isEmpty()) {
+            return true;
+        }
+        if (!bench.admin().describeCluster().nodes().get().stream()
+                .map(node -> node.idString())
+                .sorted()
+                .toList()
+                .equals(alive)) {
+            return false;
+        }
+        List<Event.PartitionSeen> all = new ArrayList<>(partitions(Topic.ONE));
+        all.addAll(partitions(Topic.TWO));
+        return all.stream()
+                .flatMap(partition -> partition.replicas().stream())
+                .allMatch(replica -> replica.inSync() == alive.contains(Integer.toString(replica.broker())));
+    }
+}

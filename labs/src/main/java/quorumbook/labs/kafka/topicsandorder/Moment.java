@@ -1,0 +1,67 @@
+package quorumbook.labs.kafka.topicsandorder;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Question;
+
+/** The topic at the moment of a prediction. */
+record Moment(Event.Predicted answer) {
+    private static final Note<String> TOPIC_ID = Note.text("topic-id");
+    private static final Note<Long> PARTITIONS = Note.number("partitions");
+    private static final Note<Long> END = Note.number("end-of-");
+
+    static Map<String, String> situation(Event.TopicSeen topic, Map<TopicPartition, Long> ends) {
+        Map<String, String> situation = new LinkedHashMap<>();
+        TOPIC_ID.put(situation, topic.id());
+        PARTITIONS.put(situation, (long) topic.partitions().size());
+        ends.forEach((partition, end) -> END.of(partition.partition()).put(situation, end));
+        return situation;
+    }
+
+    /** The moment of the last answer. If that only repeats an answer that was in time, the earlier moment counts. */
+    static Optional<Moment> of(Evidence evidence, Question<?> question, Predicate<Moment> inTime) {
+        List<Moment> answers = new ArrayList<>(
+                question.answers(evidence).stream().map(Moment::new).toList());
+        Collections.reverse(answers);
+        return answers.stream()
+                .takeWhile(each ->
+                        each.answer().answer().equals(answers.get(0).answer().answer()))
+                .filter(inTime)
+                .findFirst()
+                .or(() -> answers.stream().findFirst());
+    }
+
+    static Optional<Moment> beforeMorePartitions(Evidence evidence) {
+        return of(
+                evidence,
+                TopicsAndOrder.MOVING_KEYS,
+                moment -> moment.partitions() == evidence.given().number("partitions"));
+    }
+
+    /** 0 if there was no such topic. */
+    long partitions() {
+        return PARTITIONS.in(answer).orElse(0L);
+    }
+
+    /** A topic that was deleted and created again has the same name but another id. */
+    boolean isOf(Event.TopicSeen topic) {
+        return TOPIC_ID.in(answer).equals(Optional.of(topic.id()));
+    }
+
+    boolean had(Event.TopicSeen topic, Event.LogEntry entry) {
+        return isOf(topic) && entry.offset() < end(entry.partition());
+    }
+
+    long end(int partition) {
+        return END.of(partition).in(answer).orElse(0L);
+    }
+}

@@ -1,0 +1,157 @@
+package quorumbook.labs.kafka.topicsandorder;
+
+import static quorumbook.labs.kafka.topicsandorder.TopicsAndOrder.MIN_EVENTS;
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Prediction;
+
+/** The order of each key's events, and what more partitions did to it. */
+final class OrderChecks {
+    private OrderChecks() {}
+
+    /** A key's events before and after the answer to moving-keys. */
+    private record Halves(String key, List<Event.LogEntry> before, List<Event.LogEntry> after) {}
+
+    private static List<Halves> halves(Evidence evidence) {
+        Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
+        Event.LogSeen log = evidence.last(Event.LogSeen.class);
+        Moment moment = require(Moment.beforeMorePartitions(evidence), "moving-keys has no answer");
+        return TopicsAndOrder.keys(evidence.given()).stream()
+                .map(key -> new Halves(
+                        key,
+                        log.of(key).stream()
+                                .filter(entry -> moment.had(topic, entry))
+                                .toList(),
+                        log.of(key).stream()
+                                .filter(entry -> !moment.had(topic, entry))
+                                .toList()))
+                .toList();
+    }
+
+    static Failure inLog(Evidence evidence, String expected, Object... arguments) {
+        return evidence.expected(expected, arguments)
+                .at(Event.LogSeen.class)
+                .see(
+                        "kafka-console-consumer --topic {0} --from-beginning --timeout-ms 3000 --formatter-property print.key=true --formatter-property print.partition=true",
+                        evidence.given("topic"));
+    }
+
+    private static long partitionsOf(List<Event.LogEntry> entries) {
+        return entries.stream().map(Event.LogEntry::partition).distinct().count();
+    }
+
+    static Verdict eventsCountUp(Evidence evidence) {
+        for (Halves half : halves(evidence)) {
+            if (half.before().size() < MIN_EVENTS) {
+                return inLog(
+                                evidence,
+                                "{0} events or more with key {1} before question moving-keys was answered",
+                                MIN_EVENTS,
+                                half.key())
+                        .actual("{0} of them", half.before().size());
+            }
+            if (partitionsOf(half.before()) > 1) {
+                return inLog(
+                                evidence,
+                                "the events with key {0} in one partition before partitions were added",
+                                half.key())
+                        .actual("they are in {0}: was one chosen by hand?", partitionsOf(half.before()));
+            }
+            Failure failure =
+                    inLog(evidence, "the events with key {0} count 1, 2, 3 and so on, in this order", half.key());
+            requireCounting(half.before(), failure);
+            requireCounting(
+                    Stream.concat(half.before().stream(), half.after().stream()).toList(), failure);
+        }
+        return pass("each key's events count up in each partition");
+    }
+
+    /** The values must be 1 to n, and rise within each partition. */
+    private static void requireCounting(List<Event.LogEntry> entries, Failure failure) {
+        List<String> values = entries.stream().map(Event.LogEntry::value).toList();
+        if (!IntStream.rangeClosed(1, values.size())
+                .mapToObj(Integer::toString)
+                .allMatch(Set.copyOf(values)::contains)) {
+            throw stopWith(failure.actual("the values {0}", values));
+        }
+        Map<Integer, Integer> last = new HashMap<>();
+        for (Event.LogEntry entry : entries) {
+            int value = Integer.parseInt(entry.value());
+            Integer previous = last.put(entry.partition(), value);
+            if (previous != null && previous > value) {
+                throw stopWith(
+                        failure.actual("in partition {0}, {1} comes after {2}", entry.partition(), value, previous));
+            }
+        }
+    }
+
+    static Verdict movesWerePredicted(Evidence evidence) {
+        Set<String> moved = new TreeSet<>();
+        int partitions = evidence.given().number("more");
+        for (Halves half : halves(evidence)) {
+            if (half.before().isEmpty() || half.after().size() < MIN_EVENTS) {
+                return inLog(
+                                evidence,
+                                "{0} events or more with key {1} after partitions were added",
+                                MIN_EVENTS,
+                                half.key())
+                        .actual("{0} of them", half.after().size());
+            }
+            int chosen = TopicsAndOrder.partition(half.key(), partitions);
+            int old = half.before().get(0).partition();
+            Failure failure = inLog(
+                    evidence,
+                    "later events with key {0} where the key puts them among {1} partitions: {2}",
+                    half.key(),
+                    partitions,
+                    chosen);
+            // One is enough, since a producer can get old metadata again from a broker that lags.
+            if (half.after().stream().noneMatch(entry -> entry.partition() == chosen)) {
+                return failure.actual(
+                        "none of them is there: they were sent before partitions were added, or by a producer with old metadata");
+            }
+            for (Event.LogEntry entry : half.after()) {
+                if (entry.partition() != chosen && entry.partition() != old) {
+                    return failure.actual("one is in partition {0}: was that chosen by hand?", entry.partition());
+                }
+            }
+            if (old != chosen) {
+                moved.add(half.key());
+            }
+        }
+        return TopicsAndOrder.MOVING_KEYS.answer(evidence).compare(moved, "choosing another partition: {0}", moved);
+    }
+
+    static Verdict orderIsPerPartition(Evidence evidence) {
+        Prediction<String> prediction = TopicsAndOrder.ORDER_WITHIN.answer(evidence);
+        return prediction.compare(
+                "partition",
+                prediction.value().equals("topic")
+                        ? "partitions are read side by side, and nothing orders the events of one among those of another"
+                        : "a key keeps its order only while all its events go to the same place");
+    }
+
+    static Verdict movedKeysLostOrder(Evidence evidence) {
+        Event.LogSeen log = evidence.last(Event.LogSeen.class);
+        Set<String> inOrder = TopicsAndOrder.keys(evidence.given()).stream()
+                .filter(key -> partitionsOf(log.of(key)) == 1)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return TopicsAndOrder.STILL_IN_ORDER
+                .answer(evidence)
+                .compare(inOrder, "with all events in one partition: {0}", inOrder);
+    }
+}

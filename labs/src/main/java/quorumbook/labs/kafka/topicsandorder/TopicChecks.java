@@ -1,0 +1,143 @@
+package quorumbook.labs.kafka.topicsandorder;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Prediction;
+
+/** The topic's shape, and where each key's first event went. */
+final class TopicChecks {
+    private TopicChecks() {}
+
+    private static Failure described(Evidence evidence, String expected, Object... arguments) {
+        return evidence.expected(expected, arguments)
+                .see("kafka-topics --describe --topic {0}", evidence.given("topic"));
+    }
+
+    static Verdict shape(Evidence evidence) {
+        Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
+        int found = topic.partitions().size();
+        if (found == 0) {
+            return evidence.expected("topic {0}", topic.topic())
+                    .see("kafka-topics --list")
+                    .at(topic)
+                    .actual("there is no topic of that name");
+        }
+        for (Event.Partition partition : topic.partitions()) {
+            if (partition.replicas() != TopicsAndOrder.REPLICAS) {
+                Failure failure = described(evidence, "{0} replicas for each partition", TopicsAndOrder.REPLICAS)
+                        .at(topic);
+                return found == 1 && partition.replicas() == 1
+                        ? failure.actual(
+                                "one partition with one replica, which is what a broker creates by itself when a client uses an unknown topic")
+                        : failure.actual(
+                                "partition {0} of {1} has {2}", partition.number(), found, partition.replicas());
+            }
+        }
+        int wanted = evidence.given().number("more");
+        return found == wanted
+                ? pass("{0} partitions, {1} replicas each", found, TopicsAndOrder.REPLICAS)
+                : described(evidence, "{0} partitions in the end", wanted)
+                        .at(topic)
+                        .actual("the topic has {0}", found);
+    }
+
+    static Verdict everyEventHasAKey(Evidence evidence) {
+        Event.LogSeen log = evidence.last(Event.LogSeen.class);
+        List<String> keys = TopicsAndOrder.keys(evidence.given());
+        long keyless =
+                log.entries().stream().filter(entry -> entry.key().isEmpty()).count();
+        if (keyless > 0) {
+            return OrderChecks.inLog(evidence, "a key in every event")
+                    .actual(
+                            "{0} of {1} without a key; such events go where the producer likes",
+                            keyless, log.entries().size());
+        }
+        List<String> missing =
+                keys.stream().filter(key -> log.of(key).isEmpty()).toList();
+        return missing.isEmpty()
+                ? pass("{0} events, all with a key", log.entries().size())
+                : OrderChecks.inLog(evidence, "events with the keys {0}", keys).actual("none with {0}", missing);
+    }
+
+    static Verdict partitionsWerePredicted(Evidence evidence) {
+        Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
+        Event.LogSeen log = evidence.last(Event.LogSeen.class);
+        List<String> keys = TopicsAndOrder.keys(evidence.given());
+        int partitions = evidence.given().number("partitions");
+        Moment moment = Moment.of(
+                        evidence,
+                        TopicsAndOrder.PARTITIONS_BEFORE,
+                        each -> keys.stream()
+                                .flatMap(key -> log.of(key).stream())
+                                .noneMatch(entry -> each.had(topic, entry)))
+                .orElseThrow(() -> stopWith(TopicsAndOrder.PARTITIONS_BEFORE.unanswered(evidence)));
+        Prediction<Map<String, Integer>> prediction = TopicsAndOrder.PARTITIONS_BEFORE.read(evidence, moment.answer());
+        for (String key : keys) {
+            List<Event.LogEntry> entries = log.of(key);
+            require(!entries.isEmpty(), "no event with the key {0} was read", key);
+            int chosen = TopicsAndOrder.partition(key, partitions);
+            // If the value 1 was sent twice, the one in the expected partition counts; events-count-up is about the
+            // counting.
+            int first = entries.stream()
+                    .filter(entry -> entry.value().equals("1"))
+                    .min(Comparator.comparing(entry -> entry.partition() != chosen))
+                    .orElse(entries.get(0))
+                    .partition();
+            if (entries.stream().anyMatch(entry -> moment.had(topic, entry))) {
+                return evidence.expected("your answer is locked in before the first event with key {0}", key)
+                        .at(moment.answer())
+                        .actual("such events were there already; /reset starts again");
+            }
+            if (first != chosen) {
+                return OrderChecks.inLog(
+                                evidence,
+                                "the first event with key {0} where the key puts it among {1} partitions: {2}",
+                                key,
+                                partitions,
+                                chosen)
+                        .actual(
+                                "it is in partition {0}: were there other partitions then, or was one chosen by hand?",
+                                first);
+            }
+            if (!Objects.equals(prediction.value().get(key), chosen)) {
+                return prediction
+                        .wrong()
+                        .see("kafka-get-offsets --topic {0}", topic.topic())
+                        .actual("the events with key {0} went to partition {1}", key, chosen);
+            }
+        }
+        return prediction.right();
+    }
+
+    static Verdict partitionsWereAdded(Evidence evidence) {
+        Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
+        int before = evidence.given().number("partitions");
+        Moment moment = Moment.beforeMorePartitions(evidence)
+                .orElseThrow(() -> stopWith(TopicsAndOrder.MOVING_KEYS.unanswered(evidence)));
+        if (!moment.isOf(topic)) {
+            return described(evidence, "partitions are added to the topic that was there when you answered moving-keys")
+                    .at(topic)
+                    .actual(
+                            moment.partitions() > 0
+                                    ? "another topic of the same name, created later"
+                                    : "there was no such topic yet when question moving-keys was answered");
+        }
+        return moment.partitions() == before
+                ? pass(
+                        "{0} partitions then, {1} now",
+                        before, topic.partitions().size())
+                : described(evidence, "{0} partitions when you answer moving-keys", before)
+                        .at(moment.answer())
+                        .actual("{0} partitions", moment.partitions());
+    }
+}

@@ -1,0 +1,203 @@
+package quorumbook.labs.kafka.topicsandorder;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.function.IntToLongFunction;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.TopicPartition;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.probe.TopicProbe;
+
+/** The key chooses the partition, and order exists only within a partition. Adding partitions moves some keys. */
+public final class TopicsAndOrder extends Exercise {
+    static final int REPLICAS = 3;
+
+    /** Fewer events than this show no order. */
+    static final int MIN_EVENTS = 3;
+
+    private static final List<String> KEYS = List.of("ana", "ben", "cleo");
+
+    /** The length limit keeps a long word from being scanned again from each of its letters. */
+    private static final Pattern PAIR = Pattern.compile("(\\S{1,40}?)\\s*[=:]\\s*(\\d{1,4})");
+
+    private static final AnswerType<Set<String>> SOME_KEYS = new AnswerType<>(
+            "some of the keys, or none",
+            "$ana",
+            (given, answer) -> Optional.<Set<String>>of(
+                            new TreeSet<>(answer.equals("none") ? List.of() : AnswerType.words(answer)))
+                    .filter(keys(given)::containsAll));
+    static final Question<Map<String, Integer>> PARTITIONS_BEFORE = new Question<>(
+            "partitions-before",
+            "Which partition does each key choose?",
+            new AnswerType<>(
+                    "KEY=PARTITION for each of the three keys", "$ana=0 $ben=0 $cleo=0", TopicsAndOrder::pairs));
+    static final Question<Set<String>> MOVING_KEYS = new Question<>(
+            "moving-keys", "Which keys choose another partition once there are more of them?", SOME_KEYS);
+    static final Question<String> ORDER_WITHIN = new Question<>(
+            "order-within",
+            "Within what does Kafka keep the order: topic, key or partition?",
+            AnswerType.oneOf("topic", "key", "partition"));
+    static final Question<Set<String>> STILL_IN_ORDER =
+            new Question<>("still-in-order", "Whose events, old and new, are still kept in order?", SOME_KEYS);
+
+    /** A submission runs its next line at once, while its producer may still be sending. */
+    private static final Duration ARRIVAL = Duration.ofSeconds(2);
+
+    public TopicsAndOrder() {
+        super(named("kafka/topics-and-order")
+                .on(KRaft.combined(3))
+                .given(TopicsAndOrder::draw)
+                .asks(PARTITIONS_BEFORE, MOVING_KEYS, ORDER_WITHIN, STILL_IN_ORDER)
+                .inspect(TopicsAndOrder::inspect));
+    }
+
+    /** Draws until one key moves, one stays and two are in different partitions, so that no simple guess is right. */
+    private static Given.Drawing draw(Given.Drawing draw) {
+        draw.word("topic", "orders-").number("partitions", 3, 5);
+        while (true) {
+            draw.number("more", 6, 8);
+            KEYS.forEach(key -> draw.word(key, key + "-"));
+            Given given = draw.soFar();
+            int before = given.number("partitions");
+            long moving = keys(given).stream()
+                    .filter(key -> partition(key, before) != partition(key, given.number("more")))
+                    .count();
+            if (moving > 0
+                    && moving < KEYS.size()
+                    && keys(given).stream()
+                                    .map(key -> partition(key, before))
+                                    .distinct()
+                                    .count()
+                            > 1) {
+                return draw;
+            }
+        }
+    }
+
+    static List<String> keys(Given given) {
+        return KEYS.stream().map(given::value).toList();
+    }
+
+    /** The default partitioner: murmur2 of the key's bytes, modulo the number of partitions. */
+    static int partition(String key, int partitions) {
+        return org.apache.kafka.common.utils.Utils.toPositive(
+                        org.apache.kafka.common.utils.Utils.murmur2(key.getBytes(UTF_8)))
+                % partitions;
+    }
+
+    private static Optional<Map<String, Integer>> pairs(Given given, String answer) {
+        Map<String, Integer> partitions = new LinkedHashMap<>();
+        PAIR.matcher(String.join(" ", AnswerType.words(answer)))
+                .results()
+                .forEach(pair -> partitions.put(pair.group(1), Integer.parseInt(pair.group(2))));
+        return Optional.of(partitions).filter(found -> found.keySet().equals(Set.copyOf(keys(given))));
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws ExecutionException, InterruptedException {
+        Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
+        if (question.equals(MOVING_KEYS.id())) {
+            awaitEvents(bench, topic, partition -> 0);
+        }
+        return Moment.situation(topic, TopicProbe.ends(bench.admin(), topic));
+    }
+
+    private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
+        Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
+        Optional<Moment> moment =
+                Moment.beforeMorePartitions(Evidence.of(bench.history())).filter(each -> each.isOf(topic));
+        if (moment.isPresent()) {
+            awaitEvents(bench, topic, moment.get()::end);
+        }
+        return List.of(topic, log(bench, topic));
+    }
+
+    /** Only a learner who has sent too few events waits for the timeout. */
+    private static void awaitEvents(Bench bench, Event.TopicSeen topic, IntToLongFunction before)
+            throws InterruptedException {
+        List<String> keys = keys(bench.given());
+        Eventually.holds(
+                ARRIVAL,
+                () -> mayHaveArrived(keys, before, TopicProbe.ends(bench.admin(), topic))
+                        && haveArrived(keys, before, topic, log(bench, topic)));
+    }
+
+    private static Event.LogSeen log(Bench bench, Event.TopicSeen topic)
+            throws ExecutionException, InterruptedException {
+        return TopicProbe.log(bench.admin(), bench.cluster().bootstrapServers(), topic, bench.clock());
+    }
+
+    /** A cheap test by end offsets, which cannot tell the keys apart. */
+    static boolean mayHaveArrived(List<String> keys, IntToLongFunction before, Map<TopicPartition, Long> ends) {
+        return ends.entrySet().stream().allMatch(end -> {
+            int number = end.getKey().partition();
+            return end.getValue()
+                    >= before.applyAsLong(number)
+                            + MIN_EVENTS
+                                    * keys.stream()
+                                            .filter(key -> partition(key, ends.size()) == number)
+                                            .count();
+        });
+    }
+
+    static boolean haveArrived(List<String> keys, IntToLongFunction before, Event.TopicSeen topic, Event.LogSeen log) {
+        int partitions = topic.partitions().size();
+        return partitions == 0
+                || keys.stream().allMatch(key -> {
+                    int chosen = partition(key, partitions);
+                    return log.of(key).stream()
+                                    .filter(entry ->
+                                            entry.partition() == chosen && entry.offset() >= before.applyAsLong(chosen))
+                                    .count()
+                            >= MIN_EVENTS;
+                });
+    }
+
+    @Override
+    public List<Check> checks() {
+        String shape = "topic-has-its-shape";
+        String keyed = "every-event-has-a-key";
+        String added = "partitions-were-added-later";
+        String moves = "moves-were-foretold";
+        return List.of(
+                check(shape, "the topic has all its partitions, three replicas each", TopicChecks::shape),
+                check(keyed, "every event has a key, and each key has events", TopicChecks::everyEventHasAKey),
+                check(
+                                "partitions-were-foretold",
+                                "you predicted the partition of each key",
+                                TopicChecks::partitionsWerePredicted)
+                        .after(keyed),
+                check(added, "partitions were added to the topic after it had events", TopicChecks::partitionsWereAdded)
+                        .after(shape),
+                check("events-count-up", "each key's events count up within each partition", OrderChecks::eventsCountUp)
+                        .after(added),
+                check(moves, "you predicted which keys choose another partition", OrderChecks::movesWerePredicted)
+                        .after(added),
+                check(
+                        "order-is-per-partition",
+                        "you know within what Kafka keeps the order",
+                        OrderChecks::orderIsPerPartition),
+                check(
+                                "moved-keys-lost-their-order",
+                                "you know whose events are still in order",
+                                OrderChecks::movedKeysLostOrder)
+                        .after(moves));
+    }
+}

@@ -1,0 +1,53 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+
+/** What the learner did to servers, in order: {@code /start}, {@code /kill} and the like. */
+public record Actions(List<Event.Done> all) {
+
+    public Actions {
+        all = List.copyOf(all);
+    }
+
+    public Actions where(Predicate<Event.Done> wanted) {
+        return new Actions(all.stream().filter(wanted).toList());
+    }
+
+    public Actions of(Verb verb) {
+        return where(done -> verb(done) == verb);
+    }
+
+    public Actions on(NodeId node) {
+        return where(done -> node(done).equals(node));
+    }
+
+    public Optional<Event.Done> first() {
+        return all.stream().findFirst();
+    }
+
+    public Optional<Event.Done> last() {
+        return all.stream().reduce((earlier, later) -> later);
+    }
+
+    public List<NodeId> nodes() {
+        return all.stream().map(Actions::node).toList();
+    }
+
+    /** For messages: {@code zk1 started}. */
+    public List<String> descriptions() {
+        return all.stream().map(done -> node(done) + " " + done.proof().verb()).toList();
+    }
+
+    public static Verb verb(Event.Done done) {
+        return Verb.of(done.proof());
+    }
+
+    public static NodeId node(Event.Done done) {
+        return done.proof().node();
+    }
+}

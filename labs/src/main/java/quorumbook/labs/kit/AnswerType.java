@@ -1,0 +1,108 @@
+package quorumbook.labs.kit;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Given;
+
+/**
+ * How the answer to a question is read.
+ *
+ * @param form what a readable answer looks like, for messages: {@code "yes or no"}
+ * @param example a readable answer that does not give the right one away; {@code $name} stands for a given value
+ * @param parser gets the attempt's values and the answer without surrounding spaces; empty if the answer is not readable
+ */
+public record AnswerType<T>(String form, String example, BiFunction<Given, String, Optional<T>> parser) {
+    private static final Pattern TIME =
+            Pattern.compile("([0-9]{1,7}(?:\\.[0-9]{1,3})?)\\s*(?:ms|millis|milliseconds|(s|sec|seconds?))?");
+    private static final Pattern SERVER = Pattern.compile("(?:zk|server)?\\s*([1-9])");
+    private static final Pattern BROKER = Pattern.compile("(?:kafka|broker)?\\s*(\\d)");
+    private static final Set<String> NOBODY = Set.of("none", "nobody", "no", "no one", "nothing", "0", "-");
+
+    /** @param parser gets the answer in lower case */
+    public static <T> AnswerType<T> of(String form, String example, Function<String, Optional<T>> parser) {
+        return new AnswerType<>(form, example, (given, answer) -> parser.apply(answer.toLowerCase(Locale.ROOT)));
+    }
+
+    public static AnswerType<Boolean> yesOrNo() {
+        return oneOf("yes or no", "no", Map.of("yes", true, "no", false));
+    }
+
+    /** @param words each accepted word in lower case, with its meaning */
+    public static <T> AnswerType<T> oneOf(String form, String example, Map<String, T> words) {
+        return of(form, example, answer -> Optional.ofNullable(words.get(answer)));
+    }
+
+    /** One of these lower-case words. The first is the example. */
+    public static AnswerType<String> oneOf(String... words) {
+        return of(
+                Message.of("one of {0}", List.of(words)),
+                words[0],
+                answer -> Optional.of(answer).filter(List.of(words)::contains));
+    }
+
+    /** A whole number from 0; "none" is 0. */
+    public static AnswerType<Long> number() {
+        return of(
+                "a number",
+                "7",
+                answer -> Optional.of(answer.matches("none|nothing") ? "0" : answer)
+                        .filter(text -> text.matches("\\+?\\d{1,9}"))
+                        .map(Long::parseLong));
+    }
+
+    /** Milliseconds, or seconds with the unit {@code s}. */
+    public static AnswerType<Long> millis() {
+        return of(
+                "a time such as 2500 or 2.5 s",
+                "2500",
+                answer -> match(TIME, answer)
+                        .map(time -> new BigDecimal(time.group(1))
+                                .movePointRight(time.group(2) == null ? 0 : 3)
+                                .longValue()));
+    }
+
+    /** A ZooKeeper server, or "none". */
+    public static AnswerType<Optional<NodeId>> serverOrNone() {
+        return of(
+                "a server such as zk1, or none",
+                "zk1",
+                answer -> NOBODY.contains(answer)
+                        ? Optional.of(Optional.empty())
+                        : match(SERVER, answer)
+                                .flatMap(server ->
+                                        Optional.of(Optional.of(NodeId.zk(Integer.parseInt(server.group(1)))))));
+    }
+
+    /** A broker's number. */
+    public static AnswerType<Integer> broker() {
+        return of(
+                "a broker such as kafka1",
+                "kafka1",
+                answer -> match(BROKER, answer).map(broker -> Integer.valueOf(broker.group(1))));
+    }
+
+    /** The words of an answer. Commas and brackets separate words too, so that the text of a Java collection is readable. */
+    public static List<String> words(String answer) {
+        return Stream.of(answer.split("[\\s,;|{}\\[\\]]+"))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    private static Optional<Matcher> match(Pattern pattern, String answer) {
+        return Optional.of(pattern.matcher(answer)).filter(Matcher::matches);
+    }
+
+    public Optional<T> parse(Given given, String answer) {
+        return parser.apply(given, answer.strip());
+    }
+}

@@ -1,0 +1,46 @@
+package quorumbook.labs.kit;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Java that a worker runs in the learner's definitions.
+ *
+ * @param method names the call in the history and in messages
+ */
+public record Call(String method, String java) {
+    /** Only starts the JVM and opens its clients. */
+    public static final Call NOTHING = new Call("start-up", "{}");
+
+    /** A call of the learner's method. Arguments may be strings, numbers, booleans, and maps of those. */
+    public static Call of(String method, Object... arguments) {
+        return new Call(method, method + literals(Stream.of(arguments)));
+    }
+
+    /** The same call, with its result wrapped in Java: {@code as("new java.util.TreeSet<>({0})")}. */
+    public Call as(String template) {
+        return new Call(method, Message.of(template, java));
+    }
+
+    private static String literals(Stream<?> values) {
+        return values.map(Call::literal).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String literal(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return "java.util.Map.of"
+                    + literals(map.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())));
+        }
+        if (value instanceof Number || value instanceof Boolean) {
+            return value.toString();
+        }
+        return '"'
+                + value.toString()
+                        .replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                + '"';
+    }
+}

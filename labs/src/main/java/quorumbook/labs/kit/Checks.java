@@ -1,0 +1,59 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+
+/** Checks for exercises that run the learner's program. {@link TreeChecks} has those for state. */
+public final class Checks {
+    /** The last two are the names that compare-and-set, lock and acks used in history format 1. */
+    private static final List<Note<String>> NOT_CALLABLE =
+            List.of(Trial.NOT_CALLABLE, Note.text("not runnable"), Note.text("increment cannot be called"));
+
+    private Checks() {}
+
+    static Optional<Event.Noted> whyNotCallable(Evidence trial) {
+        return NOT_CALLABLE.stream()
+                .flatMap(note -> trial.events(note).stream())
+                .filter(noted -> !noted.value().isEmpty())
+                .findFirst();
+    }
+
+    /** Ends the check as failed if the last trial called something that the learner has not defined. */
+    public static void requireCallable(Evidence evidence, String signatures) {
+        whyNotCallable(evidence.lastTrial()).ifPresent(why -> {
+            throw stopWith(evidence.expected("the lab can call {0}", signatures)
+                    .see("/edit")
+                    .at(why)
+                    .actual("{0}", why.value()));
+        });
+    }
+
+    /** For an exercise's first check: fails if the trial could not call one of these methods, and otherwise asks {@code then}. */
+    public static Judge callable(String signatures, Judge then) {
+        return evidence -> {
+            requireCallable(evidence, signatures);
+            return then.judge(evidence);
+        };
+    }
+
+    /** Passes if every call returned and every wait was met in these phases. */
+    public static Judge completes(String... phases) {
+        return evidence -> {
+            for (String phase : phases) {
+                Evidence part = evidence.phase(phase);
+                require(
+                        !part.all(Event.Awaited.class).isEmpty()
+                                || !part.all(Event.Called.class).isEmpty(),
+                        "nothing was tested in the phase \"{0}\"",
+                        phase);
+            }
+            return pass("as expected in these phases: {0}", List.of(phases));
+        };
+    }
+}

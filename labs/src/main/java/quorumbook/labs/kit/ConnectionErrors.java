@@ -1,0 +1,26 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.Set;
+
+/** ZooKeeper exceptions that are about the connection. A machine that is starved of CPU causes them in a correct program too. */
+public final class ConnectionErrors {
+    /**
+     * The longest time that ZooKeeper's client waits before it reconnects to a single server: 1 s in StaticHostProvider.next, and up
+     * to 1 s at random in ClientCnxn.SendThread.startConnect. Until then its state says that it is connected.
+     */
+    public static final Duration RECONNECT_DELAY = Duration.ofSeconds(2);
+
+    private static final Set<String> NAMES = Set.of(
+            "ConnectionLossException",
+            "OperationTimeoutException",
+            "RequestTimeoutException",
+            "SessionExpiredException",
+            "SessionMovedException");
+
+    private ConnectionErrors() {}
+
+    public static boolean isNamedIn(String text) {
+        return NAMES.stream().anyMatch(text::contains);
+    }
+}

@@ -1,0 +1,37 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import java.util.List;
+import java.util.function.Predicate;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+
+/**
+ * The moment after which an answer is no longer a prediction.
+ *
+ * @param description completes "locked in before …"
+ */
+public record Deadline(String description, Predicate<Event.Predicted> inTime) {
+
+    /** Answers count while the history does not go beyond {@code earlier}. */
+    public static Deadline within(Evidence earlier, String description) {
+        return new Deadline(description, earlier::contains);
+    }
+
+    /** Passes if each question has an answer that was locked in before this deadline. */
+    public Verdict metBy(Evidence evidence, Question<?>... questions) {
+        for (Question<?> question : questions) {
+            if (question.lastAnswer(evidence, this).isEmpty()) {
+                List<Event.Predicted> late = question.answers(evidence);
+                Failure failure = evidence.expected(
+                                "an answer to {0}, locked in before {1}", question.id(), description)
+                        .see("/predict {0} <answer>", question.id());
+                return late.isEmpty()
+                        ? failure.actual("no answer yet")
+                        : failure.at(late.get(late.size() - 1)).actual("you answered after that; /reset starts again");
+            }
+        }
+        return pass("your answers were locked in before {0}", description);
+    }
+}

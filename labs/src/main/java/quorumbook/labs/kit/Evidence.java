@@ -1,0 +1,186 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.Verdicts.require;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.fault.FaultKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Invariant;
+import quorumbook.labs.history.Judgement;
+import quorumbook.labs.history.Note;
+
+/**
+ * A history, or a part of it, as a check reads it. A method that does not return an {@code Optional} ends the check as unknown
+ * if its evidence is missing.
+ */
+public final class Evidence {
+    private final History whole;
+    private final int from;
+    private final History part;
+
+    private Evidence(History whole, int from, int to) {
+        this.whole = whole;
+        this.from = from;
+        this.part = whole.part(from, to);
+    }
+
+    public static Evidence of(History history) {
+        return new Evidence(history, 0, history.events().size());
+    }
+
+    public Evidence whole() {
+        return of(whole);
+    }
+
+    /** The events of this part. */
+    public History history() {
+        return part;
+    }
+
+    public Given given() {
+        return whole.given();
+    }
+
+    public String given(String name) {
+        return whole.given().value(name);
+    }
+
+    /** The events from index {@code begin} to before index {@code end} of this part. */
+    public Evidence part(int begin, int end) {
+        return new Evidence(whole, from + begin, from + end);
+    }
+
+    /** What the last {@code /check} recorded. */
+    public Evidence lastTrial() {
+        return since(Trial.NUMBER);
+    }
+
+    /** From the last event of that note on; everything if there is none. */
+    public Evidence since(Note<?> note) {
+        return part(part.lastNoted(note.name()).orElse(0), part.events().size());
+    }
+
+    /** Up to the last event of that note; everything if there is none. */
+    public Evidence before(Note<?> note) {
+        return part(0, part.lastNoted(note.name()).orElse(part.events().size()));
+    }
+
+    public Evidence before(Event event) {
+        return part(0, indexOf(event));
+    }
+
+    /** From that event on. */
+    public Evidence since(Event event) {
+        return part(indexOf(event), part.events().size());
+    }
+
+    public boolean contains(Event event) {
+        return indexOf(event) >= 0;
+    }
+
+    /** By identity, since the same thing can happen twice within one tick of the clock. */
+    @SuppressWarnings("ReferenceEquality")
+    private int indexOf(Event event) {
+        return IntStream.range(0, part.events().size())
+                .filter(index -> part.events().get(index) == event)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /**
+     * That phase of the last trial. Ends the check as failed if a call or a wait failed in the phase, as skipped if the trial
+     * ended before it, and as unknown if a fault in it left no proof.
+     */
+    public Evidence phase(String name) {
+        return Phases.completed(lastTrial(), name);
+    }
+
+    public <E extends Event> List<E> all(Class<E> type) {
+        return part.all(type);
+    }
+
+    public <E extends Event> E last(Class<E> type) {
+        return require(
+                part.last(type),
+                "the lab has not recorded the state that this check needs ({0})",
+                type.getSimpleName());
+    }
+
+    public <T> Optional<T> find(Note<T> note) {
+        return note.in(part);
+    }
+
+    public <T> T get(Note<T> note) {
+        return require(find(note), "the lab has not recorded \"{0}\"", note.name());
+    }
+
+    public boolean has(Note<?> note) {
+        return part.lastNoted(note.name()).isPresent();
+    }
+
+    public List<Event.Noted> events(Note<?> note) {
+        return all(Event.Noted.class).stream().filter(note::matches).toList();
+    }
+
+    /** Whether a fault of that kind was inflicted. */
+    public boolean had(FaultKind kind) {
+        return all(Event.Inflicted.class).stream().anyMatch(fault -> kind.matches(fault.fault()));
+    }
+
+    /** The last snapshot of a subtree. */
+    public Subtree tree() {
+        return new Subtree(
+                require(part.last(Event.TreeSeen.class), "the lab has not inspected the tree that this check reads"));
+    }
+
+    /** What the learner did to servers. */
+    public Actions actions() {
+        return new Actions(all(Event.Done.class));
+    }
+
+    /** What workers reported under that name, in order. */
+    public List<Event.Reported> reports(String what) {
+        return all(Event.Reported.class).stream()
+                .filter(report -> report.what().equals(what))
+                .toList();
+    }
+
+    /** The calls of that method of the learner's, in the order in which they ended. */
+    public List<Event.Called> calls(String method) {
+        return all(Event.Called.class).stream()
+                .filter(call -> call.method().equals(method))
+                .toList();
+    }
+
+    /** The values that those calls returned. */
+    public List<String> results(String method) {
+        return calls(method).stream()
+                .filter(call -> call.end() == Event.CallEnd.RETURNED)
+                .map(Event.Called::value)
+                .toList();
+    }
+
+    /** Begins a failed verdict. */
+    public Failure expected(String template, Object... arguments) {
+        return new Failure(this, Message.of(template, arguments));
+    }
+
+    public Verdict satisfies(Invariant invariant) {
+        return Verdict.of(invariant.judge(part).after(from), "/timeline", "/check again");
+    }
+
+    /** A pass, unless a fault in this part left no proof. */
+    public Verdict passIfProved(String evidence, Object... arguments) {
+        return satisfies(history -> new Judgement.Holds(Message.of(evidence, arguments)));
+    }
+
+    /** The verdict, or unknown if the wait recorded with that note ran on a machine that was starved of CPU. */
+    public Verdict unlessStarved(Note<?> wait, Verdict verdict) {
+        return verdict.unlessInVain(part, wait.name());
+    }
+}

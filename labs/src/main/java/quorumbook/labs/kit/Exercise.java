@@ -1,0 +1,228 @@
+package quorumbook.labs.kit;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.workload.TreeWalk;
+
+/**
+ * The base class of an exercise. The constructor says what the lab does, and {@link #checks()} says what must hold. They are
+ * separate so that a change to a check needs no new recordings.
+ *
+ * <pre>{@code
+ * public final class Shelf extends Exercise {
+ *     public Shelf() {
+ *         super(named("zookeeper/shelf").given(draw -> draw.word("shelf", "/shelf-")).inspectTree("$shelf"));
+ *     }
+ *
+ *     public List<Check> checks() {
+ *         return List.of(check("shelf-is-empty", "the shelf says empty", TreeChecks.values("$shelf", "empty")));
+ *     }
+ * }
+ * }</pre>
+ */
+public abstract class Exercise implements Lab {
+    private final Builder definition;
+
+    protected Exercise(Builder definition) {
+        this.definition = definition;
+    }
+
+    /** @param id {@code track/name}, which is also the path of the lesson and of the answers */
+    protected static Builder named(String id) {
+        return new Builder(LabId.of(id));
+    }
+
+    /** A check that fails on the untouched lab and earns points. */
+    protected static Check check(String id, String claim, Judge judge) {
+        return Check.check(id, claim, history -> verdict(judge, history));
+    }
+
+    /** A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. */
+    protected static Check safety(String id, String claim, Judge judge) {
+        return Check.safety(id, claim, history -> verdict(judge, history));
+    }
+
+    private static Verdict verdict(Judge judge, History history) {
+        Evidence evidence = Evidence.of(history);
+        return evidence.lastTrial()
+                .find(Trial.ERROR)
+                .map(why -> Verdict.unknown(why, "see /cluster, then /check again"))
+                .orElseGet(() -> judge.verdict(evidence));
+    }
+
+    /** Something that the lab does. */
+    @FunctionalInterface
+    public interface Step<T> {
+        void run(T on) throws Exception;
+    }
+
+    /** Reads the state that the learner has left. */
+    @FunctionalInterface
+    public interface Inspection {
+        List<? extends Event> inspect(Bench bench) throws Exception;
+    }
+
+    @FunctionalInterface
+    private interface Procedure {
+        History run(Lab lab, Bench bench) throws Exception;
+    }
+
+    /** The default is one ZooKeeper server, without given values or questions. */
+    public static final class Builder {
+        private final LabId id;
+        private final Map<String, Question<?>> questions = new LinkedHashMap<>();
+        private final List<Step<Bench>> setUp = new ArrayList<>();
+        private ClusterSpec cluster = Ensemble.standalone();
+        private Set<Capability> demands = Set.of();
+        private UnaryOperator<Given.Drawing> given = draw -> draw;
+        private int workers;
+        private Procedure procedure = (lab, bench) -> bench.history();
+
+        private Builder(LabId id) {
+            this.id = id;
+        }
+
+        /** @param needed what the exercise does to servers; it does not begin where that is impossible */
+        public Builder on(ClusterSpec shape, Capability... needed) {
+            cluster = shape;
+            demands = Set.of(needed);
+            return this;
+        }
+
+        /** Draws the values that differ between attempts. */
+        public Builder given(UnaryOperator<Given.Drawing> draw) {
+            given = draw;
+            return this;
+        }
+
+        public Builder asks(Question<?>... asked) {
+            Stream.of(asked).forEach(question -> questions.put(question.id(), question));
+            return this;
+        }
+
+        /** Adds a step that runs before the learner begins. */
+        public Builder setUp(Step<Bench> step) {
+            setUp.add(step);
+            return this;
+        }
+
+        /** Creates a znode before the learner begins. {@code $name} stands for a given value in both arguments. */
+        public Builder znode(String path, String data) {
+            return znode(path, data, Znodes.CZXID.of(path));
+        }
+
+        /** The same, and records the znode's czxid with that note. */
+        public Builder znode(String path, String data, Note<Long> czxid) {
+            return setUp(bench -> {
+                long created = Znodes.recreate(
+                        bench, bench.given().fill(path), bench.given().fill(data));
+                bench.journal().note(at -> czxid.event(at, created));
+            });
+        }
+
+        /** {@code /check} reads the cluster and changes nothing. The next check does not see these events. */
+        public Builder inspect(Inspection inspection) {
+            procedure = (lab, bench) -> bench.historyWith(inspection.inspect(bench));
+            return this;
+        }
+
+        /** Like {@link #inspect}; for a submission, whose callbacks may still run, it waits until the tree stops changing. */
+        public Builder inspectTree(Inspection inspection) {
+            procedure = (lab, bench) -> Idle.inspect(bench, lab, inspection);
+            return this;
+        }
+
+        /** Inspects that znode and its descendants. */
+        public Builder inspectTree(String root) {
+            return inspectTree(bench ->
+                    List.of(TreeWalk.see(bench.zooKeeper(), bench.given().fill(root), bench.clock())));
+        }
+
+        /**
+         * {@code /check} runs a scenario.
+         *
+         * @param jvms how many workers it runs at once; their JVMs are started ahead
+         */
+        public Builder trial(int jvms, Step<Trial> scenario) {
+            workers = jvms;
+            procedure = (lab, bench) -> Trial.run(lab, bench, scenario);
+            return this;
+        }
+    }
+
+    @Override
+    public final LabId id() {
+        return definition.id;
+    }
+
+    @Override
+    public ClusterSpec cluster() {
+        return definition.cluster;
+    }
+
+    @Override
+    public final Set<Capability> demands() {
+        return definition.demands;
+    }
+
+    @Override
+    public Given given(long seed) {
+        return definition.given.apply(Given.from(seed)).done();
+    }
+
+    @Override
+    public final int programs() {
+        return definition.workers;
+    }
+
+    @Override
+    public final void prepare(Bench bench) throws Exception {
+        for (Step<Bench> step : definition.setUp) {
+            step.run(bench);
+        }
+    }
+
+    @Override
+    public final History trial(Bench bench) throws Exception {
+        return definition.procedure.run(this, bench);
+    }
+
+    @Override
+    public final Map<String, String> questions() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        definition.questions.forEach((id, question) -> texts.put(id, question.text()));
+        return texts;
+    }
+
+    @Override
+    public final boolean isReadable(Given given, String question, String answer) {
+        return type(question).flatMap(type -> type.parse(given, answer)).isPresent();
+    }
+
+    @Override
+    public final Optional<String> exampleAnswer(Given given, String question) {
+        return type(question).map(type -> given.fill(type.example()));
+    }
+
+    private Optional<AnswerType<?>> type(String question) {
+        return Optional.ofNullable(definition.questions.get(question)).map(Question::type);
+    }
+}

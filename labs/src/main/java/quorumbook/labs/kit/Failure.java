@@ -1,0 +1,62 @@
+package quorumbook.labs.kit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+
+/** Builds a failed verdict: {@code evidence.expected(…).at(event).actual(…)}. */
+public final class Failure {
+    private final Evidence evidence;
+    private final String expected;
+    private final List<Event> events = new ArrayList<>();
+    private Optional<String> callEnd = Optional.empty();
+    private String see = "/timeline";
+
+    Failure(Evidence evidence, String expected) {
+        this.evidence = evidence;
+        this.expected = expected;
+    }
+
+    /** The command that shows the problem. The default is {@code /timeline}. */
+    public Failure see(String command, Object... arguments) {
+        see = Message.of(command, arguments);
+        return this;
+    }
+
+    /** The events that show the problem. If one is a timeout on a machine that was starved of CPU, the verdict is unknown. */
+    public Failure at(Event... shown) {
+        events.addAll(List.of(shown));
+        return this;
+    }
+
+    /** The last event of that note, if there is one. */
+    public Failure at(Note<?> note) {
+        evidence.events(note).stream().reduce((earlier, later) -> later).ifPresent(events::add);
+        return this;
+    }
+
+    /** The last event of that type, if there is one. */
+    public Failure at(Class<? extends Event> type) {
+        evidence.history().last(type).ifPresent(events::add);
+        return this;
+    }
+
+    /** Adds to the message how the program's call ended, if {@link Worker#recordEnd} recorded that. */
+    public Failure withCallEnd() {
+        callEnd = evidence.find(Worker.ENDED);
+        return this;
+    }
+
+    public Verdict actual(String template, Object... arguments) {
+        String actual = Message.of(template, arguments);
+        return Verdict.fail(
+                        expected,
+                        callEnd.map(end -> Message.of("{0} (the call ended: {1})", actual, end))
+                                .orElse(actual),
+                        see)
+                .at(evidence.whole().history(), events.toArray(Event[]::new));
+    }
+}

@@ -1,0 +1,53 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Znode;
+
+/** Waits until the learner's code has finished what it was doing. */
+public final class Idle {
+    /** A program that has work left sends its next request within this time. */
+    public static final Duration MOMENT = Duration.ofMillis(300);
+
+    private static final int MAX_MOMENTS = 5;
+
+    private Idle() {}
+
+    /** Returns when no request came for a moment, or after a few moments if requests keep coming. */
+    public static void await(ClientLink link) throws InterruptedException {
+        boolean active = true;
+        for (int moment = 0; moment < MAX_MOMENTS && active; moment++) {
+            long before = link.requests();
+            active = Eventually.holds(MOMENT, () -> link.requests() != before);
+        }
+    }
+
+    /** Only a submission is waited for: at the prompt, the learner sees that callbacks still run and checks again. */
+    static History inspect(Bench bench, Lab lab, Exercise.Inspection inspection) throws Exception {
+        Callable<History> look = () -> bench.historyWith(inspection.inspect(bench));
+        History seen = look.call();
+        boolean changing = bench.hasLateWork();
+        for (int moment = 0;
+                moment < MAX_MOMENTS
+                        && changing
+                        && quorumbook.labs.Report.of(lab, seen).outcome() != Verdict.Outcome.PASS;
+                moment++) {
+            List<Znode> before = tree(seen);
+            changing = Eventually.holds(MOMENT, () -> !tree(look.call()).equals(before));
+            seen = look.call();
+        }
+        return seen;
+    }
+
+    private static List<Znode> tree(History seen) {
+        return seen.last(Event.TreeSeen.class).map(Event.TreeSeen::znodes).orElse(List.of());
+    }
+}

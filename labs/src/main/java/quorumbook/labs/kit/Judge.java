@@ -1,0 +1,19 @@
+package quorumbook.labs.kit;
+
+import quorumbook.labs.Verdict;
+
+/** The logic of one check: a pure function of recorded evidence. */
+@FunctionalInterface
+public interface Judge {
+
+    Verdict judge(Evidence evidence);
+
+    /** Judges, and returns also a verdict that a helper method ended the check with. */
+    default Verdict verdict(Evidence evidence) {
+        try {
+            return judge(evidence);
+        } catch (Verdicts.Stop stop) {
+            return stop.verdict();
+        }
+    }
+}

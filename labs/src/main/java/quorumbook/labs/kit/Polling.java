@@ -1,0 +1,70 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import quorumbook.labs.Patience;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+
+/** Finds out whether a program sends requests while nothing changes. */
+public final class Polling {
+    /** Longer than the interval of a program that polls once a second. */
+    public static final Duration SILENCE = Duration.ofMillis(1500);
+
+    /** The number of requests that came although nothing changed. */
+    public static final Note<Long> REQUESTS = Note.number("requests-in-silence");
+
+    /** The last change may have left the program some work, so a broken silence is tried again. */
+    private static final int MAX_SILENCES = 6;
+
+    /**
+     * @param before the number of requests when the silence began
+     * @param during the number of requests although nothing changed
+     */
+    public record Result(long before, long during, Waited waited) {
+        public boolean isPolling() {
+            return during > 0 && waited.doubt().isEmpty();
+        }
+
+        public void record(Trial trial) {
+            trial.note(REQUESTS, during, Optional.of(waited));
+        }
+    }
+
+    private Polling() {}
+
+    /** Returns as soon as the link was silent for that long, or {@code giveUp} holds. */
+    public static Result listen(Trial trial, ClientLink link, Duration silence, BooleanSupplier giveUp)
+            throws InterruptedException {
+        Patience whole = trial.bench().patience();
+        long first = link.requests();
+        long end = System.nanoTime() + silence.multipliedBy(MAX_SILENCES).toNanos();
+        do {
+            long from = link.requests();
+            Waited quiet = trial.bench().patience().quiet(silence, () -> link.requests() != from);
+            if (link.requests() == from) {
+                return new Result(from, 0, quiet);
+            }
+            whole.goesOn();
+        } while (System.nanoTime() < end && !giveUp.getAsBoolean());
+        return new Result(first, link.requests() - first, whole.waited());
+    }
+
+    /** Listens to the worker and records the result for {@link #isAbsent}. */
+    public static void listen(Trial trial, Worker worker) throws InterruptedException {
+        listen(trial, worker.link(), SILENCE, () -> false).record(trial);
+    }
+
+    public static Verdict isAbsent(Evidence evidence) {
+        return evidence.get(REQUESTS) > 0
+                ? evidence.expected("no requests while nothing changes")
+                        .at(REQUESTS)
+                        .actual("your program keeps sending requests; wait for a watch instead")
+                : evidence.unlessStarved(REQUESTS, pass("no requests while nothing changed"));
+    }
+}

@@ -1,0 +1,25 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+
+/** A readable answer to a {@link Question}. */
+public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
+
+    /** Passes if the answer equals the truth. {@code explanation} says what happened, and why. */
+    public Verdict compare(T truth, String explanation, Object... arguments) {
+        return value.equals(truth) ? right() : wrong().actual(explanation, arguments);
+    }
+
+    public Verdict right() {
+        return pass("you predicted {0} for {1}, and that is right", event.answer(), event.question());
+    }
+
+    /** Begins the verdict for a wrong answer. */
+    public Failure wrong() {
+        return evidence.expected("the result matches your prediction for {0}: {1}", event.question(), event.answer())
+                .at(event);
+    }
+}

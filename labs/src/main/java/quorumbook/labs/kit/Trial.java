@@ -1,0 +1,297 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Together;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.Faults;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.workload.TreeWalk;
+
+/** One run of a scenario, at one {@code /check}. It ends its workers and closes its resources however the scenario ends. */
+public final class Trial {
+    /** Begins a trial in the history. Released exercises stored other text than a number here. */
+    public static final Note<String> NUMBER = Note.text(History.TRIAL);
+
+    public static final Note<End> END = Note.choice("trial ended", End.class);
+
+    /** The compiler's message, if the scenario called something that the learner has not defined. */
+    static final Note<String> NOT_CALLABLE = Note.text("not-runnable");
+
+    /** Why the scenario itself failed. No check of that trial has a verdict then. */
+    static final Note<String> ERROR = Note.text("trial failed");
+
+    /** Longer than a correct program needs between two reads, and far shorter than a session timeout. */
+    private static final Duration RACE_TIMEOUT = Duration.ofSeconds(2);
+
+    public enum End {
+        WHOLE,
+        EARLY
+    }
+
+    /** Something that happens while a fault lasts. */
+    @FunctionalInterface
+    public interface Action {
+        void run() throws Exception;
+    }
+
+    /** Ends a scenario early. */
+    static final class Abort extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private final Lab lab;
+    private final Bench bench;
+    private final int number;
+    private final Random random;
+    private final List<Worker> workers = new ArrayList<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+
+    private Trial(Lab lab, Bench bench) {
+        this.lab = lab;
+        this.bench = bench;
+        this.number = bench.history().timesNoted(NUMBER.name()) + 1;
+        this.random = new Random(bench.given().seed() + number);
+    }
+
+    static History run(Lab lab, Bench bench, Exercise.Step<Trial> scenario) throws Exception {
+        Trial trial = new Trial(lab, bench);
+        trial.note(NUMBER, Integer.toString(trial.number));
+        try (AutoCloseable cleanUp = trial::close) {
+            trial.note(END, trial.play(scenario));
+        }
+        return bench.history();
+    }
+
+    private End play(Exercise.Step<Trial> scenario) throws InterruptedException {
+        try {
+            scenario.run(this);
+            return End.WHOLE;
+        } catch (NotRunnableException e) {
+            note(NOT_CALLABLE, String.valueOf(e.getMessage()));
+            return End.EARLY;
+        } catch (Abort e) {
+            return End.EARLY;
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            note(ERROR, describe(e));
+            return End.EARLY;
+        }
+    }
+
+    /** A problem with the servers has a message for the learner. Anything else may be a mistake in the scenario. */
+    private String describe(Exception e) {
+        if (e instanceof ClusterException) {
+            return String.valueOf(e.getMessage());
+        }
+        String exercise = lab.getClass().getPackageName();
+        return Stream.of(e.getStackTrace())
+                .filter(frame -> frame.getClassName()
+                        .startsWith(exercise.isEmpty() ? lab.getClass().getName() : exercise + "."))
+                .findFirst()
+                .map(frame -> Message.of(
+                        "the lab's trial threw {0} at {1}:{2}",
+                        e, String.valueOf(frame.getFileName()), frame.getLineNumber()))
+                .orElse(Message.of("the lab's trial threw {0}", e));
+    }
+
+    /** Ends all workers so far, at the same time, since each takes a moment to close its sessions. */
+    public void closeWorkers() {
+        List<Worker> unused = Together.map(workers, worker -> {
+            worker.close();
+            return worker;
+        });
+        workers.clear();
+    }
+
+    private void close() throws Exception {
+        closeWorkers();
+        for (AutoCloseable resource : resources) {
+            resource.close();
+        }
+    }
+
+    public Bench bench() {
+        return bench;
+    }
+
+    public Cluster cluster() {
+        return bench.cluster();
+    }
+
+    public String given(String name) {
+        return bench.given().value(name);
+    }
+
+    /** 1 for the first {@code /check} of an attempt. */
+    public int number() {
+        return number;
+    }
+
+    /** Seeded by the attempt and the trial's number, so that a run can be repeated. */
+    public Random random() {
+        return random;
+    }
+
+    /** Closes the resource when the trial ends, after the workers. */
+    public <T extends AutoCloseable> T closeAtEnd(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    /** Begins a part of the scenario. Its name completes "when …" in messages: "a server crashes". The learner sees its name as progress, and checks find it by {@link Evidence#phase}. */
+    public void phase(String name) {
+        bench.phase(name);
+        record(at -> new Event.Phase(at, name));
+    }
+
+    /** Ends the scenario here unless the condition holds. Use it when what was recorded already fails a check. */
+    public void continueIf(boolean condition) {
+        if (!condition) {
+            throw new Abort();
+        }
+    }
+
+    /** Whether these checks pass on what has been recorded so far. */
+    public boolean passes(String... checks) {
+        History history = bench.history();
+        return lab.checks().stream()
+                        .filter(check -> List.of(checks).contains(check.id()))
+                        .filter(check -> check.judge().apply(history) instanceof Verdict.Pass)
+                        .count()
+                == checks.length;
+    }
+
+    public void record(Function<Instant, Event> event) {
+        bench.journal().note(event);
+    }
+
+    public <T> void note(Note<T> note, T value) {
+        note(note, value, Optional.empty());
+    }
+
+    /** @param timeout the wait, if the fact is recorded because that wait timed out */
+    public <T> void note(Note<T> note, T value, Optional<Waited> timeout) {
+        record(at -> note.event(at, value, timeout));
+    }
+
+    /** An empty znode that no earlier trial or experiment has touched: the given path with the trial's number appended. */
+    public String freshZnode(String givenName) throws KeeperException, InterruptedException {
+        return freshZnode(givenName, "");
+    }
+
+    /** The same with data. */
+    public String freshZnode(String givenName, String data) throws KeeperException, InterruptedException {
+        String path = given(givenName.replaceFirst("^\\$", "")) + "-" + number;
+        Znodes.recreate(bench, path, data);
+        return path;
+    }
+
+    /** Records that znode and its descendants as they are now. */
+    public Subtree inspect(String root) throws KeeperException, InterruptedException {
+        Event.TreeSeen seen = TreeWalk.see(bench.zooKeeper(), root, bench.clock());
+        bench.note(seen);
+        return new Subtree(seen);
+    }
+
+    /** A JVM with the learner's definitions. It starts with its first call. */
+    public Worker worker(String name) {
+        Worker worker = new Worker(this, name);
+        workers.add(worker);
+        return worker;
+    }
+
+    /** Workers named "stem 1", "stem 2" and so on. */
+    public List<Worker> workers(String stem, int count) {
+        bench.programs().expect(count);
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(each -> worker(stem + " " + each))
+                .toList();
+    }
+
+    /**
+     * Inflicts the fault, runs the action and heals the fault. Returns false if the fault was on a worker's link and the program
+     * sent nothing that it applied to.
+     */
+    public boolean during(Fault fault, Action action) throws Exception {
+        AtomicBoolean ran = new AtomicBoolean();
+        try {
+            return Faults.during(fault, cluster(), bench.journal(), () -> {
+                action.run();
+                ran.set(true);
+                return true;
+            });
+        } catch (ClusterException e) {
+            if (ran.get() && fault instanceof Fault.OnClientLink) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Makes one call in each worker so that they collide. Their reads of {@code path} and below advance in lockstep, so all have read
+     * before any writes. The lockstep ends if one waits for something else, such as a lock.
+     */
+    public void race(List<Worker> racers, String path, Function<Worker, Call> call)
+            throws NotRunnableException, InterruptedException {
+        for (Worker racer : racers) {
+            racer.start(Call.NOTHING);
+        }
+        for (Worker racer : racers) {
+            racer.awaitReturn();
+        }
+        Map<Worker, Integer> reads = new ConcurrentHashMap<>();
+        Set<Worker> started = ConcurrentHashMap.newKeySet();
+        AtomicBoolean over = new AtomicBoolean();
+        try {
+            for (Worker racer : racers) {
+                racer.beforeReply(RequestKind.READ, path, () -> {
+                    int own = reads.merge(racer, 1, Integer::sum);
+                    if (!Eventually.holds(
+                            RACE_TIMEOUT,
+                            () -> over.get()
+                                    || racers.stream()
+                                            .allMatch(other -> reads.getOrDefault(other, 0) >= own
+                                                    || (started.contains(other)
+                                                            && other.end().isPresent())))) {
+                        over.set(true);
+                    }
+                });
+                racer.start(call.apply(racer));
+                started.add(racer);
+            }
+            for (Worker racer : racers) {
+                racer.awaitReturn();
+            }
+        } finally {
+            over.set(true);
+        }
+    }
+}

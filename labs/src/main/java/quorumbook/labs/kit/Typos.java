@@ -1,0 +1,69 @@
+package quorumbook.labs.kit;
+
+import java.util.Optional;
+
+/** Guesses from two texts that should be equal what was typed differently, so that a space can be seen. */
+public final class Typos {
+    private Typos() {}
+
+    /** The text between quotes, with spaces at its ends and line ends made visible. */
+    public static String visible(String text) {
+        if (text.isEmpty()) {
+            return "nothing";
+        }
+        StringBuilder shown = new StringBuilder();
+        int first = text.length() - text.stripLeading().length();
+        int last = text.stripTrailing().length();
+        for (int at = 0; at < text.length(); at++) {
+            boolean end = at < first || at >= last;
+            char c = text.charAt(at);
+            shown.append(end && c == ' ' ? "␣" : visible(c));
+        }
+        return "[" + shown + "]";
+    }
+
+    private static String visible(char c) {
+        return switch (c) {
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            case '\uFEFF' -> "\\uFEFF";
+            case '\0' -> "\\0";
+            default -> String.valueOf(c);
+        };
+    }
+
+    /** The typing mistake that explains the difference, if a common one does. */
+    public static Optional<String> slip(String expected, String actual) {
+        if (actual.stripTrailing().equals(expected) && actual.indexOf('\n') >= 0) {
+            return Optional.of("a line end was stored with it");
+        }
+        if (actual.strip().equals(expected)) {
+            return Optional.of("a space at its beginning or end was stored with it");
+        }
+        if (isQuoted(actual)
+                && actual.strip()
+                        .substring(1, actual.strip().length() - 1)
+                        .strip()
+                        .equals(expected)) {
+            return Optional.of("the quotation marks were stored with it");
+        }
+        if (actual.equalsIgnoreCase(expected)) {
+            return Optional.of("upper and lower case differ");
+        }
+        if (actual.startsWith("$")) {
+            return Optional.of("the name of the value was stored in place of the value");
+        }
+        if (!actual.isEmpty() && expected.startsWith(actual) && expected.charAt(actual.length()) == ' ') {
+            return Optional.of("it was cut at the space; put a value with spaces in quotation marks");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isQuoted(String text) {
+        String bare = text.strip();
+        return bare.length() >= 2
+                && (bare.charAt(0) == '"' || bare.charAt(0) == '\'')
+                && bare.charAt(0) == bare.charAt(bare.length() - 1);
+    }
+}

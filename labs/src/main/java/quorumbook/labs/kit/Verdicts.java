@@ -1,0 +1,60 @@
+package quorumbook.labs.kit;
+
+import java.util.Optional;
+import quorumbook.labs.Verdict;
+
+/** Verdicts from message templates. A failure begins with {@link Evidence#expected}. */
+public final class Verdicts {
+    private Verdicts() {}
+
+    /** Carries a verdict out of a helper method to the check that called it. */
+    static final class Stop extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Verdict verdict;
+
+        private Stop(Verdict verdict) {
+            super(null, null, false, false);
+            this.verdict = verdict;
+        }
+
+        Verdict verdict() {
+            return verdict;
+        }
+    }
+
+    public static Verdict pass(String evidence, Object... arguments) {
+        return Verdict.pass(Message.of(evidence, arguments));
+    }
+
+    /** No verdict is possible, and another {@code /check} may give one. */
+    public static Verdict unknown(String why, Object... arguments) {
+        return unknownThen("/check again", why, arguments);
+    }
+
+    /** No verdict is possible; {@code next} says what the learner can do. */
+    public static Verdict unknownThen(String next, String why, Object... arguments) {
+        return Verdict.unknown(Message.of(why, arguments), next);
+    }
+
+    public static Verdict skipped(String why, Object... arguments) {
+        return new Verdict.Skipped(Message.of(why, arguments));
+    }
+
+    /** Throw the result to end the current check with that verdict. */
+    public static RuntimeException stopWith(Verdict verdict) {
+        return new Stop(verdict);
+    }
+
+    /** Ends the current check as unknown unless the evidence is sufficient. */
+    public static void require(boolean sufficient, String why, Object... arguments) {
+        if (!sufficient) {
+            throw stopWith(unknown(why, arguments));
+        }
+    }
+
+    /** The value; without one, ends the current check as unknown. */
+    public static <T> T require(Optional<T> evidence, String why, Object... arguments) {
+        return evidence.orElseThrow(() -> stopWith(unknown(why, arguments)));
+    }
+}

@@ -1,0 +1,383 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import quorumbook.labs.Patience;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.ClientLinks;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.Handshake;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.probe.SessionProbe;
+import quorumbook.labs.program.Halt;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.program.Program;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.program.Report;
+
+/** One JVM that runs the learner's code. It reaches the servers through a proxy of its own, on which faults can be inflicted. */
+public final class Worker implements AutoCloseable {
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Time for a reconnect and a few requests. */
+    public static final Duration REACTION_TIMEOUT = Duration.ofSeconds(6);
+
+    /** A program that reports in a loop must not fill the memory. */
+    public static final int MAX_REPORTS = 2_000;
+
+    /** How the call ended, for {@link Failure#withCallEnd}. */
+    public static final Note<String> ENDED = Note.text("program-ended");
+
+    private final Trial trial;
+    private final String name;
+    private final Map<String, String> lastReports = new ConcurrentHashMap<>();
+    private final AtomicInteger reports = new AtomicInteger();
+    private volatile Consumer<Report> listener = this::record;
+    private volatile Predicate<Report> holdAt = report -> false;
+    private volatile Halt hold = new Halt();
+    private volatile Optional<Program> program = Optional.empty();
+    private volatile boolean held;
+    private volatile boolean closing;
+    private volatile boolean lostASession;
+    private Optional<ClientLinks> links = Optional.empty();
+    private Optional<Reach> direct = Optional.empty();
+    private Call call = Call.NOTHING;
+
+    Worker(Trial trial, String name) {
+        this.trial = trial;
+        this.name = name;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Gives the program these addresses instead of a proxy. Call it before the first call. */
+    public Worker connectTo(Reach addresses) {
+        direct = Optional.of(addresses);
+        return this;
+    }
+
+    /** The proxy between this worker and zk1. */
+    public ClientLink link() {
+        return link(NodeId.zk(1));
+    }
+
+    public ClientLink link(NodeId server) {
+        return links().to(server);
+    }
+
+    private synchronized ClientLinks links() {
+        if (links.isEmpty()) {
+            links = Optional.of(ClientLinks.to(trial.cluster()));
+        }
+        return links.get();
+    }
+
+    /** From now on runs the action whenever the server has answered such a request, before the program gets the answer. */
+    public void beforeReply(RequestKind kind, String path, Trial.Action action) {
+        link().meanwhile(kind, path, () -> {
+            try {
+                action.run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (Exception e) {
+                trial.record(at -> new Event.Unproved(at, "a change between two requests of " + name, e.toString()));
+            }
+        });
+    }
+
+    /** Handles the program's {@code report} calls instead of recording them. The program waits until the listener returns. */
+    public Worker onReport(Consumer<Report> handler) {
+        listener = handler;
+        return this;
+    }
+
+    /** Blocks the program inside a matching {@code report} call, after the listener has run, until {@link #release}. */
+    public Worker holdAt(Predicate<Report> matching) {
+        hold = new Halt();
+        holdAt = matching;
+        return this;
+    }
+
+    public boolean isHeld() {
+        return held;
+    }
+
+    /** Lets the program continue, and holds no further report. */
+    public void release() {
+        holdAt = report -> false;
+        hold.goOn();
+    }
+
+    private void receive(Report report) {
+        if (closing) {
+            return;
+        }
+        Halt halt = hold;
+        boolean holds = holdAt.test(report);
+        listener.accept(report);
+        if (holds) {
+            held = true;
+            boolean released = halt.standStill();
+            held = false;
+            if (!released) {
+                throw new ClusterException(name + " was held for too long. Is the machine busy?");
+            }
+        }
+    }
+
+    private void record(Report report) {
+        if (reports.incrementAndGet() <= MAX_REPORTS) {
+            trial.record(at -> new Event.Reported(at, name, report.what(), report.value()));
+            lastReports.put(report.what(), report.value());
+        }
+    }
+
+    /** Begins a call and returns at once. The previous call must have ended; variables and threads stay. */
+    public Worker start(Call next) throws NotRunnableException, InterruptedException {
+        call = next;
+        if (program.isPresent()) {
+            program.get().call(next.java());
+        } else {
+            Reach reach = direct.orElseGet(() -> new Reach(links().connectString(), links().bootstrapServers()));
+            program = Optional.of(trial.bench().programs().start(name, reach, next.java(), this::receive));
+        }
+        return this;
+    }
+
+    /** Calls and returns the result as text. If the call throws or does not return, the trial ends and its phase fails. */
+    public String call(Call next) throws NotRunnableException, InterruptedException {
+        return start(next).awaitReturn();
+    }
+
+    /** The second half of {@link #call}. */
+    public String awaitReturn() throws InterruptedException {
+        Event.Called called = awaitCall();
+        trial.continueIf(called.end() == Event.CallEnd.RETURNED);
+        return called.value();
+    }
+
+    /** Like {@link #call}, but the method may throw. */
+    public Event.Called tryCall(Call next) throws NotRunnableException, InterruptedException {
+        Event.Called called = start(next).awaitCall();
+        trial.continueIf(called.end() == Event.CallEnd.RETURNED || called.end() == Event.CallEnd.THREW);
+        return called;
+    }
+
+    /** Calls once. Unless the result is the expected one, as text, the trial ends and its phase fails. */
+    public void expect(Call next, Object expected) throws NotRunnableException, InterruptedException {
+        compare(next.method() + "(…)", expected, call(next), Optional.empty());
+    }
+
+    /** Like {@link #expect}, but repeats the call until {@link #REACTION_TIMEOUT}. Only the last call is recorded. */
+    public void awaitResult(Call next, Object expected) throws NotRunnableException, InterruptedException {
+        Patience patience = trial.bench().patience();
+        long end = System.nanoTime() + REACTION_TIMEOUT.toNanos();
+        Event.Called called = start(next).awaitUnrecorded();
+        while (called.end() == Event.CallEnd.RETURNED
+                && !called.value().equals(expected.toString())
+                && System.nanoTime() - end < 0) {
+            patience.holds(Duration.ofMillis(50), () -> false);
+            called = start(next).awaitUnrecorded();
+        }
+        trial.bench().note(called);
+        trial.continueIf(called.end() == Event.CallEnd.RETURNED);
+        compare(next.method() + "(…)", expected, called.value(), Optional.of(patience));
+    }
+
+    private void compare(String subject, Object expected, String actual, Optional<Patience> wait) {
+        boolean met = actual.equals(expected.toString());
+        Optional<Waited> timeout = wait.filter(any -> !met).map(Patience::waited);
+        trial.record(at -> new Event.Awaited(at, name, subject, expected.toString(), actual, timeout));
+        trial.continueIf(met);
+    }
+
+    private Event.Called awaitCall() throws InterruptedException {
+        Event.Called called = awaitUnrecorded();
+        trial.bench().note(called);
+        return called;
+    }
+
+    private Event.Called awaitUnrecorded() throws InterruptedException {
+        Patience patience = trial.bench().patience();
+        Optional<Program.End> end = awaitEnd(patience, CALL_TIMEOUT);
+        return called(end, end.isEmpty() ? Optional.of(patience.waited()) : Optional.empty());
+    }
+
+    private Event.Called called(Optional<Program.End> end, Optional<Waited> timeout) {
+        Event.CallEnd kind = Event.CallEnd.TIMED_OUT;
+        String value = "";
+        if (end.orElse(null) instanceof Program.End.Returned returned) {
+            kind = Event.CallEnd.RETURNED;
+            value = unquoted(returned.value());
+        } else if (end.orElse(null) instanceof Program.End.Threw threw) {
+            kind = Event.CallEnd.THREW;
+            value = threw.exception();
+        } else if (end.orElse(null) instanceof Program.End.JvmGone gone) {
+            kind = Event.CallEnd.EXITED;
+            value = gone.how();
+        }
+        return new Event.Called(trial.bench().clock().instant(), name, call.method(), kind, value, timeout);
+    }
+
+    /** JShell shows a string as a literal. */
+    private static String unquoted(String shown) {
+        return shown.matches("(?s)\"(?:[^\"\\\\]++|\\\\[\"\\\\nrtbf0-7])*+\"")
+                ? shown.substring(1, shown.length() - 1).translateEscapes()
+                : shown;
+    }
+
+    /** Waits for the end of the current call and records nothing; empty after the timeout. */
+    public Optional<Program.End> awaitEnd(Patience patience, Duration timeout) throws InterruptedException {
+        patience.holds(timeout, () -> end().isPresent());
+        return end();
+    }
+
+    /** How the current call ended; empty while it runs. */
+    public Optional<Program.End> end() {
+        return program.flatMap(Program::end);
+    }
+
+    /** How it ended, if it threw or its JVM is gone. A call that returned may have left watchers that go on. */
+    public Optional<Program.End> failure() {
+        return end().filter(end -> !(end instanceof Program.End.Returned));
+    }
+
+    public void recordEnd() {
+        end().ifPresent(end -> trial.note(ENDED, end.words()));
+    }
+
+    public boolean hasExited() {
+        return end().filter(Program.End.JvmGone.class::isInstance).isPresent();
+    }
+
+    public boolean failedOnItsConnection() {
+        return failure()
+                .map(Program.End::words)
+                .filter(ConnectionErrors::isNamedIn)
+                .isPresent();
+    }
+
+    /** Waits until the last {@code report(what, …)} has that value. After a timeout the trial ends and its phase fails. */
+    public void awaitReport(String what, Object expected) throws InterruptedException {
+        Patience patience = trial.bench().patience();
+        // The first report also waits for the JVM to start.
+        Duration timeout = lastReports.isEmpty() && end().isEmpty() ? CALL_TIMEOUT : REACTION_TIMEOUT;
+        patience.holds(
+                timeout,
+                () -> expected.toString().equals(lastReports.get(what))
+                        || failure().isPresent());
+        if (failure().isPresent()) {
+            awaitReturn();
+        }
+        compare(
+                Message.of("the last report(\"{0}\", …)", what),
+                expected,
+                lastReports.getOrDefault(what, "no such report"),
+                Optional.of(patience));
+    }
+
+    /**
+     * Puts a change between two requests of the program. After {@code trigger}, which must not wait for this worker, the reply to its
+     * next such request is held until {@code change} has run. If it sends no such request, the change is made anyway.
+     */
+    public void interleave(RequestKind kind, String path, Trial.Action trigger, Trial.Action change) throws Exception {
+        Halt gate = new Halt();
+        AtomicBoolean reached = new AtomicBoolean();
+        beforeReply(kind, path, () -> {
+            reached.set(true);
+            gate.standStill();
+        });
+        try {
+            trigger.run();
+            trial.bench().patience().quiet(Polling.SILENCE, reached::get);
+            change.run();
+        } finally {
+            gate.goOn();
+        }
+    }
+
+    /** Runs the action while this worker cannot reach zk1, once its client has noticed that. */
+    public void cutOff(Trial.Action action) throws Exception {
+        trial.during(new Fault.ClientsCut(link()), () -> {
+            long refused = link().refusals();
+            trial.bench().patience().holds(REACTION_TIMEOUT, () -> link().refusals() > refused);
+            action.run();
+        });
+    }
+
+    /** Ends the worker's sessions on the server, as if their timeout had passed. */
+    public void expireSessions() throws Exception {
+        Set<Long> alive =
+                SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive();
+        for (long session : link().handshakes().stream()
+                .map(Handshake::granted)
+                .distinct()
+                .filter(alive::contains)
+                .toList()) {
+            trial.during(expiry(session), () -> {});
+        }
+    }
+
+    /** The fault that ends one of this worker's sessions. */
+    public Fault expiry(long session) {
+        Handshake handshake = link().handshakes().stream()
+                .filter(each -> each.granted() == session)
+                .findFirst()
+                .orElseThrow(() -> new ClusterException(name + " did not open its session through its own proxy."));
+        lostASession = true;
+        return new Fault.SessionExpired(name, session, handshake.password());
+    }
+
+    /** Kills the JVM with SIGKILL. Its sessions live until their timeout. */
+    public void kill() throws InterruptedException {
+        closing = true;
+        if (program.isPresent()) {
+            program.get().kill();
+        }
+        release();
+        trial.record(at -> new Event.Gone(at, name, "killed"));
+    }
+
+    /** Kills the JVM and ends its sessions at once, so that the trial need not wait for their timeout. */
+    public void crash() throws Exception {
+        kill();
+        expireSessions();
+    }
+
+    /** A client without a session may take seconds to close. */
+    private void killQuietly() {
+        try {
+            if (program.isPresent()) {
+                program.get().kill();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closing = true;
+        release();
+        if (lostASession) {
+            killQuietly();
+        }
+        program.ifPresent(Program::close);
+        program = Optional.empty();
+        links.ifPresent(ClientLinks::close);
+    }
+}

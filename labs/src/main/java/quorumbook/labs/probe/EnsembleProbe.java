@@ -1,0 +1,144 @@
+package quorumbook.labs.probe;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.observe.CurrentEpochs;
+import quorumbook.labs.observe.ElectionLog;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Settling;
+import quorumbook.labs.observe.Zxid;
+
+/** Reads the roles, votes and epochs of an ensemble once it has settled. Votes come from the server logs, so none is missed. */
+public final class EnsembleProbe {
+    public static final Note<Boolean> SETTLED = Note.flag("settled");
+
+    /** A server's last epoch, from its disk. */
+    public static final Note<Long> EPOCH = Note.number("epoch of ");
+
+    /** An epoch whose leader the server caught up with. */
+    public static final Note<Long> JOINED = Note.number("epoch joined by ");
+
+    /** The server's log no longer goes back to its start. */
+    public static final Note<Boolean> LOG_TRUNCATED = Note.flag("server log cut of ");
+
+    /** The last zxid that the current leader found on such a server. */
+    public static final Note<Zxid> FOUND_BY_LEADER = Note.zxid("zxid that the leader found on ");
+
+    /** In the situation of a prediction: a server's {@link #state}. */
+    public static final Note<String> STATE = Note.text("");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration LOG_INTERVAL = Duration.ofMillis(200);
+
+    private EnsembleProbe() {}
+
+    /** The state of each server, and whether they had settled, for {@code Lab.situation}. */
+    public static Map<String, String> situation(Bench bench) throws InterruptedException {
+        Settled settled = settle(bench);
+        Map<String, String> situation = new LinkedHashMap<>();
+        settled.observation()
+                .servers()
+                .forEach(server -> STATE.of(server.node()).put(situation, state(server)));
+        SETTLED.put(situation, settled.inTime());
+        return situation;
+    }
+
+    /** {@code leader}, {@code follower}, {@code looking}, {@code down}, {@code paused} and so on. */
+    public static String state(ServerSight server) {
+        boolean byRole = server.condition() == Condition.RUNNING || server.role() == Role.DOWN;
+        return (byRole ? server.role().name() : server.condition().name()).toLowerCase(Locale.ROOT);
+    }
+
+    private record Settled(Observation observation, boolean inTime) {}
+
+    /** A server says that it is looking a moment before it logs its vote, so this waits for the vote too. */
+    private static Settled settle(Bench bench) throws InterruptedException {
+        Eventually.Sight<Observation> sight = Settling.await(bench.cluster(), TIMEOUT);
+        List<NodeSpec> looking = bench.cluster().spec().nodes().stream()
+                .filter(node -> hasRole(sight.value(), node.id(), Role.LOOKING))
+                .toList();
+        boolean voted = Eventually.look(
+                        TIMEOUT,
+                        LOG_INTERVAL,
+                        () -> looking.stream().allMatch(node -> log(bench, node).hasVotedAnew()),
+                        Boolean::booleanValue)
+                .satisfied();
+        return new Settled(sight.value(), sight.satisfied() && voted);
+    }
+
+    public static boolean hasRole(Observation observation, NodeId server, Role role) {
+        return observation.of(server).filter(sight -> sight.role() == role).isPresent();
+    }
+
+    /** The roles now, and each server's votes since it was last started. */
+    public static List<Event> inspect(Bench bench) throws InterruptedException {
+        Settled settled = settle(bench);
+        Instant now = bench.clock().instant();
+        List<Event> events = new ArrayList<>(
+                List.of(new Event.Observed(now, settled.observation()), SETTLED.event(now, settled.inTime())));
+        Map<NodeSpec, ElectionLog> logs = new LinkedHashMap<>();
+        bench.cluster().spec().nodes().forEach(server -> logs.put(server, log(bench, server)));
+        logs.forEach((server, log) -> events.addAll(elections(server.id(), log)));
+        CurrentEpochs.on(bench.cluster())
+                .forEach((server, epoch) -> events.add(EPOCH.of(server).event(now, Long.parseLong(epoch))));
+        logs.forEach((server, log) -> {
+            if (log.isCut()) {
+                events.addAll(foundByLeader(server, settled.observation(), logs));
+            }
+        });
+        return events;
+    }
+
+    private static List<Event> foundByLeader(NodeSpec server, Observation now, Map<NodeSpec, ElectionLog> logs) {
+        List<Event> events =
+                new ArrayList<>(List.of(LOG_TRUNCATED.of(server.id()).event(now.at(), true)));
+        logs.forEach((leader, log) -> log.meetings().stream()
+                .filter(meeting -> meeting.follower() == server.serverId() && hasRole(now, leader.id(), Role.LEADER))
+                .forEach(meeting -> events.add(FOUND_BY_LEADER.of(server.id()).event(meeting.at(), meeting.zxid()))));
+        return events;
+    }
+
+    private static List<Event> elections(NodeId server, ElectionLog log) {
+        List<Event> events = new ArrayList<>();
+        log.ballots()
+                .forEach(vote -> events.add(
+                        new Event.Voted(vote.at(), server, vote.round(), vote.leader(), vote.zxid(), vote.epoch())));
+        log.reigns().forEach(term -> events.add(led(server, term)));
+        log.joinings().forEach(join -> events.add(JOINED.of(server).event(join.at(), join.epoch())));
+        events.sort(Comparator.comparing(Event::at));
+        return events;
+    }
+
+    /** Who led before its process was last started. */
+    public static List<Event> earlierLeaders(Bench bench) {
+        return bench.cluster().spec().nodes().stream()
+                .flatMap(server -> log(bench, server).earlierReigns().stream().map(term -> led(server.id(), term)))
+                .toList();
+    }
+
+    private static Event led(NodeId server, ElectionLog.Reign term) {
+        return new Event.Led(term.at(), "ensemble", server, term.epoch());
+    }
+
+    private static ElectionLog log(Bench bench, NodeSpec server) {
+        return ElectionLog.of(
+                server.serverId(),
+                bench.cluster().serverLog(server.id()),
+                bench.clock().instant());
+    }
+}

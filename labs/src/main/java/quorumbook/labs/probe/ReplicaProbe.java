@@ -1,0 +1,96 @@
+package quorumbook.labs.probe;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartitionInfo;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.history.Event;
+
+/** Reads where the replicas of topics are, which of them are in sync, and which brokers run. */
+public record ReplicaProbe(Bench bench) {
+    private static final int UNKNOWN_EPOCH = -1;
+
+    /** The brokers that do not run, or are paused or isolated. */
+    public List<NodeId> brokersDown() {
+        return bench.cluster().spec().nodes().stream()
+                .map(NodeSpec::id)
+                .filter(node ->
+                        node.kind() == NodeId.Kind.KAFKA && bench.cluster().condition(node) != Condition.RUNNING)
+                .toList();
+    }
+
+    /** Empty if there is no such topic. */
+    public List<Event.PartitionSeen> partitions(String topic) throws ExecutionException, InterruptedException {
+        try {
+            return bench.admin().describeTopics(List.of(topic)).allTopicNames().get().values().stream()
+                    .flatMap(described -> described.partitions().stream())
+                    .map(info -> partition(topic, info))
+                    .toList();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof org.apache.kafka.common.errors.UnknownTopicOrPartitionException) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private Event.PartitionSeen partition(String topic, TopicPartitionInfo info) {
+        List<Integer> isr = info.isr().stream().map(node -> node.id()).toList();
+        OptionalInt leader = info.leader() == null || info.leader().isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(info.leader().id());
+        List<Event.Replica> replicas = info.replicas().stream()
+                .map(node -> new Event.Replica(
+                        node.id(), isr.contains(node.id()), OptionalLong.empty(), OptionalLong.empty()))
+                .toList();
+        return new Event.PartitionSeen(
+                bench.clock().instant(), topic, info.partition(), leader, UNKNOWN_EPOCH, replicas);
+    }
+
+    /**
+     * Waits until every partition of the topics has a leader and meets the condition, and returns the partitions.
+     *
+     * @param goal completes "the topic did not …"
+     * @throws ClusterException after the timeout
+     */
+    public List<Event.PartitionSeen> await(
+            List<String> topics, Duration timeout, String goal, Predicate<Event.PartitionSeen> condition)
+            throws InterruptedException {
+        List<Event.PartitionSeen> all = new ArrayList<>();
+        for (String topic : topics) {
+            Eventually.Sight<List<Event.PartitionSeen>> sight = Eventually.look(
+                    timeout,
+                    () -> partitions(topic),
+                    found -> !found.isEmpty()
+                            && found.stream().allMatch(each -> each.leader().isPresent() && condition.test(each)));
+            if (!sight.satisfied()) {
+                throw new ClusterException("Topic %s did not %s within %d s. /cluster shows which brokers run."
+                        .formatted(topic, goal, timeout.toSeconds()));
+            }
+            all.addAll(sight.value());
+        }
+        return all;
+    }
+
+    public static List<Integer> inSync(Event.PartitionSeen partition) {
+        return partition.replicas().stream()
+                .filter(Event.Replica::inSync)
+                .map(Event.Replica::broker)
+                .sorted()
+                .toList();
+    }
+
+    public static boolean isFullyInSync(Event.PartitionSeen partition) {
+        return partition.leader().isPresent() && partition.replicas().stream().allMatch(Event.Replica::inSync);
+    }
+}

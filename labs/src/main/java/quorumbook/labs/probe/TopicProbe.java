@@ -1,0 +1,246 @@
+package quorumbook.labs.probe;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.ByteBufferDeserializer;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Room;
+
+/** Reads a topic through clients of ours: what the brokers say of it, and all that is in its partitions. */
+public final class TopicProbe {
+    /** More than an exercise asks for, and little enough to be read in a second. */
+    public static final int MOST_ENTRIES = 10_000;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private TopicProbe() {}
+
+    public static Event.TopicSeen topic(Admin admin, String topic, Clock clock)
+            throws ExecutionException, InterruptedException {
+        try {
+            TopicDescription described = Objects.requireNonNull(
+                    admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic));
+            List<Event.Partition> partitions = described.partitions().stream()
+                    .map(info -> new Event.Partition(
+                            info.partition(), info.replicas().size()))
+                    .toList();
+            return new Event.TopicSeen(
+                    clock.instant(), topic, described.topicId().toString(), partitions);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                return new Event.TopicSeen(clock.instant(), topic, "", List.of());
+            }
+            throw e;
+        }
+    }
+
+    /** The topic, once the broker that answers has caught up with the controller. */
+    public static Event.TopicSeen current(Bench bench, String topic) throws InterruptedException {
+        return Eventually.look(PATIENCE, () -> topicAsOfNow(bench.admin(), topic, bench.clock()), Optional::isPresent)
+                .last()
+                .flatMap(seen -> seen)
+                .orElseThrow(() -> new ClusterException("The brokers have not described topic " + topic + " within "
+                        + PATIENCE.toSeconds() + " s. Look at /cluster: do all run?"));
+    }
+
+    /** All records of the topic. */
+    public static Event.LogSeen log(Bench bench, String topic) throws ExecutionException, InterruptedException {
+        return log(
+                bench.admin(),
+                bench.cluster().bootstrapServers(),
+                topic(bench.admin(), topic, bench.clock()),
+                bench.clock());
+    }
+
+    /** Like {@link #topic}; empty if the broker that answered has not heard yet of what the controller knows. */
+    private static Optional<Event.TopicSeen> topicAsOfNow(Admin admin, String topic, Clock clock)
+            throws ExecutionException, InterruptedException {
+        Event.TopicSeen seen = topic(admin, topic, clock);
+        return isOutdated(admin, seen) ? Optional.empty() : Optional.of(seen);
+    }
+
+    /** Asks the controller to try one partition more than was seen, and to add none: it refuses what would be no increase. */
+    private static boolean isOutdated(Admin admin, Event.TopicSeen seen)
+            throws ExecutionException, InterruptedException {
+        NewPartitions oneMore = NewPartitions.increaseTo(seen.partitions().size() + 1);
+        try {
+            admin.createPartitions(Map.of(seen.topic(), oneMore), new CreatePartitionsOptions().validateOnly(true))
+                    .all()
+                    .get();
+            return false;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                return !seen.partitions().isEmpty();
+            }
+            if (e.getCause() instanceof InvalidPartitionsException) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** How many in-sync replicas the topic asks for, by a setting of its own or of the brokers'. */
+    public static String minimum(Admin admin, String topic) throws ExecutionException, InterruptedException {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        Config config = Objects.requireNonNull(
+                admin.describeConfigs(List.of(resource)).all().get().get(resource));
+        return config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).value();
+    }
+
+    /** The offset after the last entry of each partition. */
+    public static Map<TopicPartition, Long> ends(Admin admin, Event.TopicSeen topic)
+            throws ExecutionException, InterruptedException {
+        return offsets(admin, topic, OffsetSpec.latest());
+    }
+
+    private static Map<TopicPartition, Long> offsets(Admin admin, Event.TopicSeen topic, OffsetSpec which)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, OffsetSpec> question = new HashMap<>();
+        topic.partitions()
+                .forEach(partition -> question.put(new TopicPartition(topic.topic(), partition.number()), which));
+        return admin.listOffsets(question).all().get().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().offset()));
+    }
+
+    /** @throws ClusterException if there is too much to read, or the brokers do not hand it out in time */
+    public static Event.LogSeen log(Admin admin, String bootstrapServers, Event.TopicSeen topic, Clock clock)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> begins = offsets(admin, topic, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = ends(admin, topic);
+        Map<TopicPartition, Long> filled = new HashMap<>(begins);
+        filled.entrySet().removeIf(begin -> end(ends, begin.getKey()) <= begin.getValue());
+        long count = filled.entrySet().stream()
+                .mapToLong(begin -> end(ends, begin.getKey()) - begin.getValue())
+                .sum();
+        if (count > MOST_ENTRIES) {
+            throw tooMuch(topic.topic(), count + " entries, and we read " + MOST_ENTRIES + " at most");
+        }
+        List<Event.LogEntry> entries = filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends);
+        return new Event.LogSeen(clock.instant(), topic.topic(), entries);
+    }
+
+    private static ClusterException tooMuch(String topic, String what) {
+        return new ClusterException(
+                "Topic " + topic + " has " + what + ". Delete it (kafka-topics --delete) or /reset, and begin again.");
+    }
+
+    private static long end(Map<TopicPartition, Long> ends, TopicPartition partition) {
+        return Objects.requireNonNull(ends.get(partition));
+    }
+
+    /** What lies between those offsets. */
+    public static List<Event.LogEntry> logFrom(
+            Map<TopicPartition, Long> begins, String bootstrapServers, Map<TopicPartition, Long> ends)
+            throws InterruptedException {
+        Map<TopicPartition, Long> filled = new HashMap<>(begins);
+        filled.entrySet().removeIf(begin -> ends.getOrDefault(begin.getKey(), 0L) <= begin.getValue());
+        return filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends);
+    }
+
+    private static List<Event.LogEntry> read(
+            String bootstrapServers, Map<TopicPartition, Long> begins, Map<TopicPartition, Long> ends)
+            throws InterruptedException {
+        List<Event.LogEntry> entries = new ArrayList<>();
+        // What was compressed may be a thousand times as long as its topic.
+        Room room = new Room();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        KafkaConsumer<ByteBuffer, ByteBuffer> consumer = consumer(bootstrapServers);
+        try {
+            consumer.assign(begins.keySet());
+            begins.forEach(consumer::seek);
+            while (begins.keySet().stream().anyMatch(each -> consumer.position(each) < end(ends, each))) {
+                if (System.nanoTime() > deadline) {
+                    throw new ClusterException("The topic could not be read within " + PATIENCE.toSeconds()
+                            + " s. Look at /cluster: do all run?");
+                }
+                for (ConsumerRecord<ByteBuffer, ByteBuffer> found : consumer.poll(Duration.ofMillis(200))) {
+                    if (!room.holds(found.serializedKeySize() + found.serializedValueSize())) {
+                        throw tooLong(begins);
+                    }
+                    entries.add(entry(found));
+                }
+            }
+        } catch (OutOfMemoryError e) {
+            // Of one entry, which is unpacked as a whole: nothing else was lost.
+            throw tooLong(begins);
+        } catch (org.apache.kafka.common.errors.InterruptException e) {
+            throw new InterruptedException("interrupted while reading a topic");
+        } finally {
+            // Without a group there is nothing to leave, and nothing to wait for.
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+        entries.sort(Comparator.comparingInt(Event.LogEntry::partition).thenComparingLong(Event.LogEntry::offset));
+        return entries;
+    }
+
+    private static ClusterException tooLong(Map<TopicPartition, Long> begins) {
+        String topic = begins.keySet().iterator().next().topic();
+        return tooMuch(topic, "more than " + Room.MEGABYTES + " MB in its entries, and we read no more");
+    }
+
+    private static KafkaConsumer<ByteBuffer, ByteBuffer> consumer(String bootstrapServers) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                bootstrapServers,
+                // Each may be far longer than it was on its way.
+                "max.poll.records",
+                1,
+                "client.id",
+                "quorumbook-look",
+                "enable.auto.commit",
+                false,
+                "allow.auto.create.topics",
+                false,
+                "auto.offset.reset",
+                "earliest",
+                "enable.metrics.push",
+                false,
+                "fetch.max.wait.ms",
+                50,
+                "default.api.timeout.ms",
+                (int) PATIENCE.toMillis());
+        return new KafkaConsumer<>(settings, new ByteBufferDeserializer(), new ByteBufferDeserializer());
+    }
+
+    private static Event.LogEntry entry(ConsumerRecord<ByteBuffer, ByteBuffer> found) {
+        Optional<String> key = Optional.ofNullable(found.key()).map(TopicProbe::text);
+        return new Event.LogEntry(
+                found.partition(),
+                found.offset(),
+                key,
+                Optional.ofNullable(found.value()).map(TopicProbe::text).orElse(""));
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes).toString();
+    }
+}

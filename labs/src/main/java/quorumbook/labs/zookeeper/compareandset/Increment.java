@@ -1,0 +1,57 @@
+package quorumbook.labs.zookeeper.compareandset;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Operation;
+import quorumbook.labs.history.Operations;
+import quorumbook.labs.history.Outcome;
+import quorumbook.labs.history.Znode;
+
+/**
+ * One call under faults. Each is judged alone, because one counted twice and one not counted add up to the right sum.
+ *
+ * @param by how far it moved the counter, without the rival's updates
+ * @param rivals the number of those updates
+ * @param writes how often the program set the counter
+ */
+record Increment(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
+
+    /** The calls in order, up to the first after which no number was read. */
+    static List<Increment> all(History trial, String path) {
+        List<Increment> increments = new ArrayList<>();
+        long value = trial.given().number("start");
+        int version = 0;
+        for (Operation call :
+                Operations.of(trial).where(each -> each.request().target().equals(path))) {
+            Optional<Event.TreeSeen> seen = trial.events().stream()
+                    .skip(call.ended() + 1L)
+                    .takeWhile(event -> !(event instanceof Event.Invoked))
+                    .filter(event ->
+                            event instanceof Event.TreeSeen tree && tree.root().equals(path))
+                    .findFirst()
+                    .map(Event.TreeSeen.class::cast);
+            Optional<Znode> counter =
+                    seen.flatMap(tree -> tree.znodes().stream().findFirst());
+            Optional<Long> now = counter.map(Znode::data).flatMap(Counter::number);
+            if (now.isEmpty()) {
+                break;
+            }
+            int rivals = trial.part(call.invoked(), call.ended()).timesNoted(Rival.UPDATED.name());
+            long theirs = rivals * Rival.STEP.in(trial.part(0, call.ended())).orElse(1L);
+            int writes = counter.orElseThrow().dataVersion() - version - rivals;
+            increments.add(new Increment(
+                    increments.size() + 1,
+                    call.outcome(),
+                    now.get() - value - theirs,
+                    rivals,
+                    writes,
+                    seen.orElseThrow()));
+            value = now.get();
+            version += writes + rivals;
+        }
+        return increments;
+    }
+}

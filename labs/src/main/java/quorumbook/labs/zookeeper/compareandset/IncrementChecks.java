@@ -1,0 +1,277 @@
+package quorumbook.labs.zookeeper.compareandset;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknown;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+import static quorumbook.labs.zookeeper.compareandset.IncrementScenario.LOSS_END;
+import static quorumbook.labs.zookeeper.compareandset.IncrementScenario.RACE_END;
+import static quorumbook.labs.zookeeper.compareandset.IncrementScenario.WRITTEN;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.fault.FaultKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Operation;
+import quorumbook.labs.history.Operations;
+import quorumbook.labs.history.Outcome;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.ConnectionErrors;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Typos;
+
+/** Compares the counters of the last trial with the outcomes of the calls. */
+record IncrementChecks(Evidence trial) {
+    private static final int RACED = IncrementScenario.RACERS * IncrementScenario.ROUNDS;
+    private static final String LOST_CONNECTION = "a connection was lost, and the lab did not cause that: {0}";
+
+    static IncrementChecks of(Evidence evidence) {
+        return new IncrementChecks(evidence.lastTrial());
+    }
+
+    Verdict isCallable() {
+        Checks.requireCallable(trial, "increment(String path)");
+        require(trial.has(RACE_END), "increment was not called");
+        return pass("increment was called");
+    }
+
+    Verdict returns() {
+        if (!trial.get(RACE_END).isEmpty()) {
+            return trial.expected("in each JVM, {0} calls of increment return", IncrementScenario.ROUNDS)
+                    .at(RACE_END)
+                    .actual("{0}", trial.get(RACE_END));
+        }
+        List<Operation> thrown = allCalls(Counter.RACE, RACED).stream()
+                .filter(call -> !call.isOk())
+                .toList();
+        for (Operation call : thrown) {
+            if (!ConnectionErrors.isNamedIn(error(call.outcome()))) {
+                return trial.expected("increment tries again until its update is made, and returns")
+                        .at(trial.history().events().get(call.ended()))
+                        .actual("it threw {0}", error(call.outcome()));
+            }
+        }
+        return thrown.isEmpty()
+                ? returnsAgainstTheRival()
+                : unknown(LOST_CONNECTION, error(thrown.get(0).outcome()));
+    }
+
+    private Verdict returnsAgainstTheRival() {
+        Failure failure = trial.expected("increment returns, however often another client is faster");
+        if (increments().isEmpty() && !trial.find(LOSS_END).orElse("").isEmpty()) {
+            return failure.at(LOSS_END).actual("{0}", trial.get(LOSS_END));
+        }
+        Increment first = first();
+        // A call that neither read nor counted is refused by the checks that follow.
+        boolean returned = first.outcome() instanceof Outcome.Ok;
+        if (first.rivals() == 0 && (!returned || first.by() == 1)) {
+            return unknownThen(
+                    "let increment read the counter with the given zk",
+                    "no other client could get in before increment");
+        }
+        if (returned) {
+            return pass("all {0} calls in the race returned, and so did one against a faster client", RACED);
+        }
+        String error = error(first.outcome());
+        return ConnectionErrors.isNamedIn(error)
+                ? unknown(LOST_CONNECTION, error)
+                : failure.at(first.after())
+                        .actual("it threw {0} when another client had been faster {1} times", error, first.rivals());
+    }
+
+    Verdict noUpdateIsLost() {
+        List<String> values = trial.find(WRITTEN).orElse(List.of());
+        require(
+                counter(Counter.RACE).dataVersion() == values.size() && trial.has(WRITTEN),
+                "the transaction log does not have all writes");
+        requireStepsOfOne(values);
+        Optional<Znode> control = snapshot().find(path(Counter.CONTROL));
+        if (control.filter(znode -> znode.dataVersion() > RACED).isPresent()) {
+            return expected(Counter.CONTROL, "only the lab writes its control counter, {0} times", RACED)
+                    .at(snapshot().event())
+                    .actual("your program has written it too");
+        }
+        long lost = control.flatMap(znode -> moved(znode).map(moved -> znode.dataVersion() - moved))
+                .orElse(0L);
+        require(lost > 0, "the JVMs never collided: even a counter without versions lost nothing");
+        return first().by() < 1 && first().writes() > 0
+                ? expected(Counter.LOSS, "what another client writes after your read stays in the counter")
+                        .at(first().after())
+                        .actual("increment overwrote that client's update")
+                : pass("each of {0} writes added 1; a counter without versions lost {1} updates", values.size(), lost);
+    }
+
+    /** The final value is not enough, since a program may correct it in the end. */
+    private void requireStepsOfOne(List<String> values) {
+        Failure failure = expected(Counter.RACE, "in {0} increments, each write adds 1", RACED)
+                .at(WRITTEN);
+        List<Long> steps = new ArrayList<>();
+        long before = trial.given().number("start");
+        for (String value : values) {
+            long now = Counter.number(value)
+                    .orElseThrow(() -> stopWith(failure.actual("one write set it to {0}", Typos.visible(value))));
+            steps.add(now - before);
+            before = now;
+        }
+        long lost = values.size() - (before - trial.given().number("start"));
+        if (steps.stream().anyMatch(step -> step != 1)) {
+            throw stopWith(
+                    lost > 0
+                            ? failure.actual(
+                                    "{0} updates are lost: overwritten by one that had read the same value", lost)
+                            : failure.actual("only the sum is right: one write added {0}", Collections.max(steps)));
+        }
+    }
+
+    Verdict allAreCounted() {
+        long moved = moved(counter(Counter.RACE)).orElseThrow();
+        long returned = calls(Counter.RACE).stream().filter(Operation::isOk).count();
+        Failure failure = expected(Counter.RACE, "the value grows by {0}, the number of calls that returned", returned)
+                .at(snapshot().event());
+        if (moved < returned) {
+            return failure.actual("{0} updates are missing: increment returned without writing", returned - moved);
+        }
+        if (moved
+                > calls(Counter.RACE).stream()
+                        .filter(Operation::mayHaveHappened)
+                        .count()) {
+            return failure.actual("it grew by {0} more", moved - returned);
+        }
+        return first().by() == 1
+                ? pass("all {0} increments are in the counter", returned)
+                : expected(Counter.LOSS, "an increment that returns adds 1")
+                        .at(first().after())
+                        .actual(
+                                "it added {0}, when another client had been faster {1} times",
+                                first().by(), first().rivals());
+    }
+
+    Verdict lostReply() {
+        for (Increment call : under(FaultKind.REPLY_LOST)) {
+            int most = call.outcome() instanceof Outcome.Failed ? 0 : 1;
+            if (call.by() > most) {
+                return expected(Counter.LOSS, "increment {0} adds at most {1}", call.number(), most)
+                        .at(call.after())
+                        .actual(
+                                "it added {0}: a write was applied, its reply was lost, and you wrote again",
+                                call.by());
+            }
+        }
+        return pass("no increment added more than 1");
+    }
+
+    Verdict lostRequest() {
+        for (Increment call : under(FaultKind.WRITE_LOST)) {
+            int least = call.outcome() instanceof Outcome.Ok ? 1 : 0;
+            if (call.by() < least) {
+                Failure failure = expected(Counter.LOSS, "increment {0} adds {1}", call.number(), least)
+                        .at(call.after());
+                return call.rivals() > 0
+                        ? failure.actual(
+                                "it added {0}: your request never reached the server, and you took another client's update for yours",
+                                call.by())
+                        : failure.actual(
+                                "it added {0}: your request never reached the server, and increment returned as if it had",
+                                call.by());
+            }
+        }
+        return pass("each increment that returned had added 1 by then");
+    }
+
+    private List<Increment> under(FaultKind fault) {
+        if (!trial.get(LOSS_END).isEmpty()) {
+            throw stopWith(trial.expected("increment returns or throws when the connection is lost for a moment")
+                    .at(LOSS_END)
+                    .actual("{0}", trial.get(LOSS_END)));
+        }
+        if (trial.all(Event.Healed.class).stream()
+                .noneMatch(healed ->
+                        fault.matches(healed.fault()) && !healed.proofs().isEmpty())) {
+            throw stopWith(unknownThen(
+                    "let increment write with the given zk", "no connection was lost while increment wrote"));
+        }
+        counter(Counter.LOSS);
+        require(
+                increments().size()
+                        == allCalls(Counter.LOSS, IncrementScenario.CALLS_UNDER_FAULTS)
+                                .size(),
+                "the counter was not read after each call");
+        return increments();
+    }
+
+    /** Ends the check as failed unless the counter is the lab's own znode and holds a number. */
+    private Znode counter(Counter which) {
+        long created = trial.get(which.czxid());
+        Optional<Znode> znode = snapshot().find(path(which));
+        Failure replaced = trial.expected("the counter is still the one that the lab created")
+                .see("zk ls {0}", trial.given("root"))
+                .at(snapshot().event());
+        if (znode.orElseThrow(() -> stopWith(replaced.actual("it is not there")))
+                        .czxid()
+                != created) {
+            throw stopWith(replaced.actual("it was deleted and created again"));
+        }
+        if (moved(znode.get()).isEmpty()) {
+            throw stopWith(expected(which, "the counter holds a number")
+                    .at(snapshot().event())
+                    .actual("{0}", Typos.visible(znode.get().data())));
+        }
+        return znode.get();
+    }
+
+    private Subtree snapshot() {
+        return require(
+                trial.all(Event.TreeSeen.class).stream()
+                        .filter(tree -> tree.root().equals(trial.given("root")))
+                        .reduce((earlier, later) -> later)
+                        .map(Subtree::new),
+                "the counters were not read");
+    }
+
+    private List<Operation> calls(Counter which) {
+        return Operations.of(trial.history())
+                .where(call -> call.request().target().equals(path(which)));
+    }
+
+    private List<Operation> allCalls(Counter which, int due) {
+        long ended = calls(which).stream()
+                .filter(call -> call.ended() < trial.history().events().size())
+                .count();
+        require(
+                ended == due && Operations.of(trial.history()).contradiction().isEmpty(),
+                "the record of the calls has gaps");
+        return calls(which);
+    }
+
+    private List<Increment> increments() {
+        return Increment.all(trial.history(), path(Counter.LOSS));
+    }
+
+    private Increment first() {
+        return require(increments().stream().findFirst(), "increment was not run against a faster client");
+    }
+
+    private Optional<Long> moved(Znode counter) {
+        return Counter.number(counter.data()).map(value -> value - trial.given().number("start"));
+    }
+
+    private String path(Counter which) {
+        return which.path(trial.given(), trial.get(Trial.NUMBER));
+    }
+
+    private Failure expected(Counter shown, String template, Object... arguments) {
+        return trial.expected(template, arguments).see("zk get -s {0}", path(shown));
+    }
+
+    private static String error(Outcome thrown) {
+        return thrown instanceof Outcome.Failed failed ? failed.error() : ((Outcome.Unknown) thrown).error();
+    }
+}

@@ -1,0 +1,5 @@
+/** The exercise zookeeper/configuration. */
+@NullMarked
+package quorumbook.labs.zookeeper.configuration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package quorumbook.labs.zookeeper.firststart;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.probe.EnsembleProbe;
+
+/**
+ * Five empty servers, started one by one. A prediction between two starts waits until the servers have settled and records their
+ * roles. The result of a start without a prediction after it is read from the server logs.
+ */
+public final class FirstStart extends Exercise {
+    static final List<Question<Optional<NodeId>>> QUESTIONS = List.of(
+            after(1, "zk1 alone has been started. Who leads?"),
+            after(2, "zk1 and zk2 have been started. Who leads?"),
+            after(3, "zk1, zk2 and zk3 have been started. Who leads?"),
+            after(4, "zk4 has joined them. Who leads?"),
+            after(5, "zk5 has joined them too. Who leads?"));
+
+    public FirstStart() {
+        super(named("zookeeper/first-start")
+                .on(Ensemble.of(QUESTIONS.size()).stopped())
+                .asks(QUESTIONS.toArray(Question<?>[]::new))
+                .inspect(EnsembleProbe::inspect));
+    }
+
+    private static Question<Optional<NodeId>> after(int started, String text) {
+        return new Question<>("after-" + started, text, AnswerType.serverOrNone());
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
+        return EnsembleProbe.situation(bench);
+    }
+
+    @Override
+    public List<Check> checks() {
+        String order = "servers-started-in-order";
+        String inTime = "answers-were-sealed-in-time";
+        return List.of(
+                check(
+                        order,
+                        "the servers were started one by one, zk1 first",
+                        e -> StartChecks.of(e).inOrder()),
+                check(
+                                "servers-began-empty",
+                                "every server began with nothing on its disk",
+                                e -> StartChecks.of(e).beganEmpty())
+                        .after(order),
+                check(
+                                inTime,
+                                "each answer was locked in before its server was started",
+                                e -> StartChecks.of(e).answeredInTime())
+                        .after(order),
+                check(
+                                "two-are-no-majority",
+                                "you predicted what one and two of five servers can do",
+                                e -> StartChecks.of(e).predicted(1, 2))
+                        .after(order),
+                check(
+                                "third-start-decides",
+                                "you predicted the leader once three servers run",
+                                e -> StartChecks.of(e).predicted(3, 3))
+                        .after(order),
+                check(
+                                "later-ones-follow",
+                                "you predicted what the fourth and the fifth server change",
+                                e -> StartChecks.of(e).predicted(4, 5))
+                        .after(order),
+                check(
+                                "third-server-leads-all",
+                                "zk3 leads all five servers",
+                                e -> StartChecks.of(e).thirdLeadsAll())
+                        .after(inTime));
+    }
+}

@@ -1,0 +1,64 @@
+package quorumbook.labs.zookeeper.install;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Verdict;
+
+/** Mistakes in a server's files that an editor does not show, or that look right to someone used to other formats. */
+final class FileMistakes {
+    private static final List<String> KEYS = List.of(
+            "tickTime",
+            "initLimit",
+            "syncLimit",
+            "dataDir",
+            "dataLogDir",
+            "clientPort",
+            "clientPortAddress",
+            "server\\.\\d+");
+    private static final String SETTING = "\\s*(?:" + String.join("|", KEYS) + ")\\s*[=:]";
+
+    private FileMistakes() {}
+
+    /** Why a server would not read the file's first characters as they appear; empty if it would. */
+    static Optional<String> encoding(String text) {
+        if (text.indexOf('\0') >= 0) {
+            return Optional.of(
+                    "the file is saved as UTF-16, which a server cannot read; save it as UTF-8 without a byte order mark");
+        }
+        return text.startsWith("\uFEFF")
+                ? Optional.of(
+                        "the file begins with an invisible byte order mark (U+FEFF), which a server reads as part of the"
+                                + " first line; save it as UTF-8 without one")
+                : Optional.empty();
+    }
+
+    /**
+     * Adds the cause to a verdict about a zoo.cfg, if the line that the verdict is about has such a mistake. It never
+     * changes the outcome.
+     */
+    static Verdict explained(Verdict verdict, String zooCfg) {
+        if (!(verdict instanceof Verdict.Fail fail)) {
+            return verdict;
+        }
+        String about = fail.expected() + " " + fail.actual();
+        Optional<String> cause = zooCfg.lines()
+                .filter(line -> line.matches("\uFEFF?" + SETTING + ".*")
+                        && about.contains(line.replaceAll("[\uFEFF\\s]|[=:].*", "")))
+                .flatMap(line -> mistake(line).stream())
+                .findFirst()
+                .or(() -> zooCfg.indexOf('\0') >= 0 ? encoding(zooCfg) : Optional.empty());
+        return cause.<Verdict>map(words ->
+                        new Verdict.Fail(fail.expected(), fail.actual() + "; " + words, fail.see(), fail.events()))
+                .orElse(verdict);
+    }
+
+    private static Optional<String> mistake(String line) {
+        if (line.matches(".*\\S\\s*(?:#|\\s//).*")) {
+            return Optional.of("a comment needs a line of its own, because after a value it is part of the value");
+        }
+        if (line.contains("\\")) {
+            return Optional.of("a backslash is an escape character in this file and is dropped, so write / instead");
+        }
+        return encoding(line);
+    }
+}

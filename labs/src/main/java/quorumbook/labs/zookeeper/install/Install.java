@@ -1,0 +1,102 @@
+package quorumbook.labs.zookeeper.install;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.Exercise;
+
+/** The learner writes zoo.cfg and myid for three servers. If the files match the lesson's table, servers are started from them. */
+public final class Install extends Exercise {
+
+    public Install() {
+        super(named("zookeeper/install")
+                .setUp(bench -> new InstallFolder(new Plan(bench.given())).prepare())
+                .inspect(Install::inspect));
+    }
+
+    @Override
+    public ClusterSpec cluster() {
+        return cluster(given(0));
+    }
+
+    @Override
+    public ClusterSpec cluster(Given given) {
+        return new Plan(given).shape();
+    }
+
+    @Override
+    public Given given(long seed) {
+        return Plan.draw(seed);
+    }
+
+    @Override
+    public boolean isForOneDraw() {
+        return true;
+    }
+
+    @Override
+    public Map<String, String> files(Bench bench) {
+        return InstalledFiles.asked(Path.of(new Plan(bench.given()).folder()));
+    }
+
+    @Override
+    public void supply(Bench bench, NodeId server) {
+        UntrustedFiles.of(bench).ifPresent(files -> files.lay(server));
+    }
+
+    @Override
+    public void clear(Bench bench) throws IOException {
+        InstallRun.end(bench);
+        new InstallFolder(new Plan(bench.given())).clear();
+    }
+
+    private static List<Event> inspect(Bench bench) throws InterruptedException {
+        List<Event> events = new ArrayList<>(InstalledFiles.look(bench));
+        if (FileChecks.mayBeStarted(bench.historyWith(events))) {
+            events.addAll(InstallRun.on(bench));
+        }
+        return events;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String files = "files-name-their-places";
+        return List.of(
+                check(
+                        files,
+                        "each server has its zoo.cfg, with the folders and the client port of the table",
+                        FileChecks::places),
+                check(
+                                "server-lines-are-one-list",
+                                "all three files have one list of servers, with the ports of the table",
+                                FileChecks::serverLines)
+                        .after(files),
+                check("myid-tells-who", "each server finds its number in its own dataDir", FileChecks::myid)
+                        .after(files),
+                check(
+                                "settings-are-those-of-the-table",
+                                "all three servers have the tick and the limits of the table",
+                                FileChecks::settings)
+                        .after(files),
+                check(
+                        "one-leads-and-two-follow",
+                        "started from your files, one server leads and two follow, also after a restart",
+                        e -> RunChecks.of(e).oneLeadsAndTwoFollow()),
+                check(
+                        "log-and-snapshots-lie-apart",
+                        "the transaction log is in dataLogDir, the snapshots in dataDir",
+                        e -> RunChecks.of(e).logAndSnapshotsAreApart()),
+                check(
+                        "ensemble-has-three-voters",
+                        "every server says that the ensemble has three voters",
+                        e -> RunChecks.of(e).hasThreeVoters()));
+    }
+}

@@ -1,0 +1,292 @@
+package quorumbook.labs.zookeeper.install;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.Srvr;
+
+/**
+ * Starts the three servers from the learner's files, twice, with empty data at first, and asks them what they make of it. The
+ * files stay as they are; afterwards no server runs.
+ */
+final class InstallRun {
+    static final Note<String> STARTED = Note.text("servers were started from");
+    static final Note<String> HINDERED = Note.text("hindered");
+    static final Note<String> WRITTEN = Note.text("written");
+    static final Note<String> READ_AGAIN = Note.text("read after the restart");
+
+    // For each server: why it ended by itself, its /zookeeper/config, its settings, and the files that it wrote.
+    static final Note<String> END = Note.text("end of ");
+    static final Note<String> MEMBERS = Note.text("members by ");
+    static final Note<List<String>> SETTINGS = Note.words("settings of ", "\n");
+    static final Note<List<String>> DISK = Note.words("disk of ", "\n");
+
+    private static final Duration AGREEING = Duration.ofSeconds(60);
+    private static final Duration ANSWERING = Duration.ofSeconds(2);
+    private static final Duration CONNECTING = Duration.ofSeconds(15);
+    private static final int LOG_LINES = 400;
+    private static final String PATH = "/installed";
+
+    private static final Pattern SETTING =
+            Pattern.compile("(?:^| - )(tickTime|initLimit|syncLimit)(?:=| set to )(\\d+)$");
+
+    private final Bench bench;
+    private final Cluster cluster;
+    private final Plan plan;
+    private final List<Event> seen = new ArrayList<>();
+    private Map<NodeId, Role> roles = Map.of();
+
+    private InstallRun(Bench bench) {
+        this.bench = bench;
+        this.cluster = bench.cluster();
+        this.plan = new Plan(bench.given());
+    }
+
+    /** What was seen. A hindrance on our side is among it, and makes nobody's fault. */
+    static List<Event> on(Bench bench) throws InterruptedException {
+        InstallRun run = new InstallRun(bench);
+        try {
+            run.endAll();
+            UntrustedFiles.of(bench).ifPresent(files -> Plan.SERVERS.forEach(files::lay));
+            Plan.SERVERS.forEach(run.cluster::wipe);
+            run.twice();
+        } catch (ClusterException | KeeperException | IOException e) {
+            run.note(HINDERED, String.valueOf(e.getMessage()));
+        } finally {
+            run.endAll();
+        }
+        return List.copyOf(run.seen);
+    }
+
+    /** Ends what runs of the three servers. */
+    static void end(Bench bench) {
+        new InstallRun(bench).endAll();
+    }
+
+    /** What {@code srvr} said after the first or the second start. */
+    static Note<Role> role(NodeId server, int start) {
+        return new Note<>("role of " + server + " after start " + start, Role::valueOf, Role::name);
+    }
+
+    private void twice() throws InterruptedException, KeeperException, IOException {
+        note(STARTED, plan.folder());
+        if (!comeUp(1)) {
+            return;
+        }
+        askMembers();
+        if (isEnsemble()) {
+            askSettings();
+        }
+        String written = "written at " + bench.clock().instant();
+        try (ZooKeeper client = connect(cluster.connectString())) {
+            client.create(PATH, written.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            note(WRITTEN, written);
+        }
+        cluster.stop(Plan.SERVERS);
+        lookAtDisks();
+        // Servers that were no ensemble will not become one by a restart: that would only take time.
+        if (isEnsemble() && comeUp(2)) {
+            try (ZooKeeper client = connect(cluster.connectString())) {
+                note(READ_AGAIN, new String(client.getData(PATH, false, new Stat()), UTF_8));
+            }
+        }
+    }
+
+    /** Starts all three; tells whether each has found its role. What was seen instead is noted in any case. */
+    private boolean comeUp(int time) throws InterruptedException {
+        Plan.SERVERS.forEach(cluster::start);
+        roles = Eventually.look(
+                        AGREEING,
+                        this::ask,
+                        now -> Plan.SERVERS.stream().allMatch(server -> isSettled(now.get(server)))
+                                || (died().isPresent() && haveShownThemselves(now)))
+                .last()
+                .orElse(Map.of());
+        roles.forEach((server, role) -> note(role(server, time), role));
+        died().ifPresent(server -> note(END.of(server), lastWords(server)));
+        return Plan.SERVERS.stream().allMatch(server -> isSettled(roles.get(server)));
+    }
+
+    /**
+     * What ends one server ends others too, earlier or later: the first in order is to be named, not the quickest. A server
+     * that answers has read its file, and goes on.
+     */
+    private boolean haveShownThemselves(Map<NodeId, Role> now) {
+        return Plan.SERVERS.stream().allMatch(server -> now.containsKey(server) || hasDied(server));
+    }
+
+    private Map<NodeId, Role> ask() {
+        Map<NodeId, Role> said = new TreeMap<>();
+        FourLetterWords.ask("srvr", doors(), ANSWERING)
+                .forEach((server, answer) -> said.put(server, Srvr.parse(answer).role()));
+        return said;
+    }
+
+    private boolean isEnsemble() {
+        return roles.containsValue(Role.LEADER)
+                && roles.values().stream().filter(Role.FOLLOWER::equals).count() == Plan.SERVERS.size() - 1;
+    }
+
+    private static boolean isSettled(@org.jspecify.annotations.Nullable Role role) {
+        return role != null && role != Role.LOOKING && role != Role.SILENT && role != Role.DOWN;
+    }
+
+    private Optional<NodeId> died() {
+        return Plan.SERVERS.stream().filter(this::hasDied).findFirst();
+    }
+
+    private boolean hasDied(NodeId server) {
+        return cluster.condition(server) == Condition.DIED;
+    }
+
+    /** The last thing in its server log that sounds like a reason. */
+    private String lastWords(NodeId server) {
+        List<String> log = cluster.serverLog(server, LOG_LINES);
+        return log.stream()
+                .filter(line -> line.contains("Exception: ") && !line.contains("\tat "))
+                .reduce((earlier, later) -> later)
+                .map(line -> line.substring(line.lastIndexOf("Exception: ") + "Exception: ".length()))
+                .orElse(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1));
+    }
+
+    /**
+     * Each server is asked itself: what one says, another may not know. All at once, since a client takes a tenth of a second
+     * to hang up.
+     */
+    private void askMembers() throws InterruptedException {
+        ExecutorService asking = Executors.newCachedThreadPool();
+        try {
+            Map<NodeId, Future<String>> answers = new TreeMap<>();
+            Plan.SERVERS.forEach(server -> answers.put(server, asking.submit(() -> members(server))));
+            for (Map.Entry<NodeId, Future<String>> answer : answers.entrySet()) {
+                note(MEMBERS.of(answer.getKey()), answer.getValue().get());
+            }
+        } catch (ExecutionException e) {
+            throw new ClusterException(String.valueOf(Cause.of(e).getMessage()), e);
+        } finally {
+            asking.shutdownNow();
+        }
+    }
+
+    private String members(NodeId server) throws InterruptedException, KeeperException, IOException {
+        try (ZooKeeper client = connect(cluster.client(server).toString())) {
+            byte[] config = client.getConfig(false, new Stat());
+            return config == null ? "" : new String(config, UTF_8);
+        }
+    }
+
+    /**
+     * A file may have changed since we read it, and a server may read it otherwise than we do. Where the learner's {@code
+     * 4lw.commands.whitelist} has no {@code conf}, which is their right, the server log tells.
+     */
+    private void askSettings() {
+        Map<NodeId, String> answers = FourLetterWords.ask("conf", doors(), CONNECTING);
+        for (NodeId server : Plan.SERVERS) {
+            List<String> told = settings(answers.getOrDefault(server, "").lines());
+            note(SETTINGS.of(server), told.isEmpty() ? settings(cluster.serverLog(server).stream()) : told);
+        }
+    }
+
+    private static List<String> settings(Stream<String> lines) {
+        return lines.map(SETTING::matcher)
+                .filter(Matcher::find)
+                .map(setting -> setting.group(1) + "=" + setting.group(2))
+                .toList();
+    }
+
+    private static ZooKeeper connect(String servers) throws IOException, InterruptedException {
+        ZooKeeper client = new ZooKeeper(servers, (int) CONNECTING.toMillis(), event -> {});
+        boolean connected = false;
+        try {
+            connected = Eventually.holds(CONNECTING, () -> client.getState().isConnected());
+        } finally {
+            if (!connected) {
+                client.close();
+            }
+        }
+        if (!connected) {
+            throw new ClusterException("No server of " + servers + " let a client in within " + CONNECTING.toSeconds()
+                    + " s, although it said that it serves.");
+        }
+        return client;
+    }
+
+    private void lookAtDisks() throws IOException {
+        for (NodeId server : Plan.SERVERS) {
+            List<String> files = new ArrayList<>();
+            for (Path place : List.of(Path.of(plan.dataDir(server)), Path.of(plan.dataLogDir(server)))) {
+                Path written = place.resolve("version-2");
+                if (Files.isDirectory(written)) {
+                    try (Stream<Path> all = Files.list(written)) {
+                        all.map(file -> place.getFileName() + "/version-2/" + file.getFileName())
+                                .sorted()
+                                .forEach(files::add);
+                    }
+                }
+            }
+            note(DISK.of(server), files);
+        }
+    }
+
+    private Map<NodeId, Endpoint> doors() {
+        Map<NodeId, Endpoint> doors = new HashMap<>();
+        Plan.SERVERS.forEach(server -> doors.put(server, cluster.client(server)));
+        return doors;
+    }
+
+    /** The learner's own trial starts included: two servers cannot have one port. */
+    private void endAll() {
+        Optional<ClusterException> first = Optional.empty();
+        for (NodeId server : Plan.SERVERS) {
+            Condition condition = cluster.condition(server);
+            if (condition == Condition.RUNNING || condition == Condition.PAUSED) {
+                try {
+                    cluster.kill(server);
+                } catch (ClusterException e) {
+                    // The others are to end too.
+                    first = first.isPresent() ? first : Optional.of(e);
+                }
+            }
+        }
+        if (first.isPresent()) {
+            throw first.get();
+        }
+    }
+
+    private <T> void note(Note<T> note, T value) {
+        seen.add(note.event(bench.clock().instant(), value));
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.labs.zookeeper.install;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.PortRange;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.Message;
+
+/** The table of the lesson: where each of the three servers lies and listens, and with what they all count. */
+record Plan(Given given) {
+    static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
+    static final String HOST = "127.0.0.1";
+    private static final List<String> DOORS = List.of("client", "quorum", "election");
+    /** Each door of each server has a band of so many ports, so that no port is drawn twice. */
+    private static final int BAND = PortRange.GIVEN.size() / (DOORS.size() * SERVERS.size());
+
+    static Given draw(long seed) {
+        Given.Drawing drawing = Given.from(seed)
+                .number("tick", 4, 9)
+                .with("tick", tick -> tick + "00")
+                .number("init", 8, 15)
+                .number("sync", 4, 7)
+                .word("folder", home() + "/install-");
+        int band = 0;
+        for (String door : DOORS) {
+            for (NodeId server : SERVERS) {
+                int first = PortRange.GIVEN.first() + BAND * band++;
+                drawing.number(door + server.number(), first, first + BAND - 1);
+            }
+        }
+        return drawing.done();
+    }
+
+    /** A place that every user has to themselves, with a path that fits on a line. Properties take a backslash for an escape. */
+    private static String home() {
+        String user = System.getProperty("user.name", "learner").replaceAll("[^A-Za-z0-9._-]", "_");
+        return Path.of(System.getProperty("java.io.tmpdir"), "quorumbook-" + user)
+                .toAbsolutePath()
+                .toString()
+                .replace('\\', '/');
+    }
+
+    String folder() {
+        return given.value("folder");
+    }
+
+    String dataDir(NodeId server) {
+        return folder() + "/" + server + "/" + HandInstalled.DATA;
+    }
+
+    String dataLogDir(NodeId server) {
+        return folder() + "/" + server + "/" + HandInstalled.LOG;
+    }
+
+    HandInstalled.Doors doors(NodeId server) {
+        return new HandInstalled.Doors(
+                given.number("client" + server.number()),
+                given.number("quorum" + server.number()),
+                given.number("election" + server.number()));
+    }
+
+    int tick() {
+        return given.number("tick");
+    }
+
+    int initLimit() {
+        return given.number("init");
+    }
+
+    int syncLimit() {
+        return given.number("sync");
+    }
+
+    /** As it stands in the table. */
+    String serverLine(NodeId server) {
+        HandInstalled.Doors doors = doors(server);
+        return "server." + server.number() + "=" + HOST + ":" + doors.quorum() + ":" + doors.election();
+    }
+
+    static boolean isLoopback(String host) {
+        return host.equals(HOST) || host.equals("localhost");
+    }
+
+    /** What the table uses that port for, if it does. */
+    Optional<String> purposeOf(int port) {
+        Map<Integer, String> purposes = new HashMap<>();
+        for (NodeId server : SERVERS) {
+            purposes.put(doors(server).client(), Message.of("the client port of {0}", server));
+            purposes.put(doors(server).quorum(), Message.of("the quorum port (C) of {0}", server));
+            purposes.put(doors(server).election(), Message.of("the election port (D) of {0}", server));
+        }
+        return Optional.ofNullable(purposes.get(port));
+    }
+
+    HandInstalled shape() {
+        return new HandInstalled(
+                Path.of(folder()), SERVERS.stream().map(this::doors).toList());
+    }
+}

@@ -1,0 +1,125 @@
+package quorumbook.labs.zookeeper.install;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
+
+/** Compares the server lines of one zoo.cfg with the table. */
+record ServerLineChecks(FileChecks file) {
+
+    Optional<Verdict> mistake() {
+        return missingOrExtra()
+                .or(() -> first(this::unreadable))
+                .or(this::portTwice)
+                .or(() -> first(this::different));
+    }
+
+    private static Optional<Verdict> first(Function<NodeId, Optional<Verdict>> mistake) {
+        return Plan.SERVERS.stream()
+                .flatMap(server -> mistake.apply(server).stream())
+                .findFirst();
+    }
+
+    private Optional<Verdict> missingOrExtra() {
+        Set<Integer> numbers = file.config().serverLines().keySet();
+        for (Map.Entry<String, String> line : file.config().written().entrySet()) {
+            if (line.getKey().matches("server\\.(?![-+]?\\p{Nd}+$).*")) {
+                return Optional.of(file.expected("a number after 'server.' in each server line of {0}", file.name())
+                        .actual("the line {0}={1}, with which no server starts", line.getKey(), line.getValue()));
+            }
+        }
+        if (numbers.isEmpty()) {
+            return Optional.of(file.expected("server.1, server.2 and server.3 in {0}", file.name())
+                    .actual("no server line: such a server knows of no other and is an ensemble of its own"));
+        }
+        return first(server -> numbers.contains(server.number())
+                        ? Optional.empty()
+                        : Optional.of(expected(server).actual("no line server.{0}", server.number())))
+                .or(() -> numbers.stream()
+                        .filter(number -> number < 1 || number > Plan.SERVERS.size())
+                        .findFirst()
+                        .map(number -> file.expected("three servers in {0}", file.name())
+                                .actual(
+                                        "a line server.{0} too: a server that never comes still counts for the majority",
+                                        number)));
+    }
+
+    private Optional<Verdict> unreadable(NodeId server) {
+        if (ServerLine.parse(value(server)).isPresent()) {
+            return Optional.empty();
+        }
+        return ServerLine.parse(value(server).stripTrailing()).isPresent()
+                ? wrong(server, "{0}␣: a server takes the space after it for a part of the last port", "")
+                : wrong(server, "{0}: not host:port:port, without spaces", "");
+    }
+
+    private Optional<Verdict> portTwice() {
+        Map<Integer, String> uses = new HashMap<>();
+        for (NodeId server : Plan.SERVERS) {
+            for (String letter : List.of("C", "D")) {
+                int port = letter.equals("C")
+                        ? line(server).quorum()
+                        : line(server).election();
+                String use = Message.of("{0} of server.{1}", letter, server.number());
+                String other = uses.putIfAbsent(port, use);
+                if (other != null) {
+                    return Optional.of(file.expected("six different ports in the server lines of {0}", file.name())
+                            .actual(
+                                    "{0} is there twice, as {1} and as {2}: only one of them could listen there",
+                                    port, other, use));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Verdict> different(NodeId server) {
+        ServerLine line = line(server);
+        HandInstalled.Doors ports = file.plan().doors(server);
+        if (line.quorum() == ports.election() && line.election() == ports.quorum()) {
+            return wrong(server, "{0}: C and D are swapped; followers come to the first port, votes to the second", "");
+        }
+        if (line.quorum() != ports.quorum() || line.election() != ports.election()) {
+            int port = line.quorum() != ports.quorum() ? line.quorum() : line.election();
+            return file.plan()
+                    .purposeOf(port)
+                    .flatMap(other -> wrong(server, "{0}: {1}", Message.of("{0} is {1}", port, other)))
+                    .or(() -> wrong(server, "{0}", ""));
+        }
+        if (!Plan.isLoopback(line.host())) {
+            return wrong(server, "{0}: the others would look for it at {1}", line.host());
+        }
+        return line.client()
+                .filter(address -> address.port() != ports.client())
+                .flatMap(address -> wrong(server, "{0}: its client port must be {1}", ports.client()));
+    }
+
+    /** In the template, {0} is the line and {1} the detail. */
+    private Optional<Verdict> wrong(NodeId server, String template, Object detail) {
+        return Optional.of(expected(server)
+                .actual(
+                        template,
+                        "server." + server.number() + "=" + value(server).stripTrailing(),
+                        detail));
+    }
+
+    private Failure expected(NodeId server) {
+        return file.expected("{0} in {1}", file.plan().serverLine(server), file.name());
+    }
+
+    private String value(NodeId server) {
+        return file.config().serverLines().getOrDefault(server.number(), "");
+    }
+
+    private ServerLine line(NodeId server) {
+        return ServerLine.parse(value(server)).orElseThrow();
+    }
+}

@@ -1,0 +1,205 @@
+package quorumbook.labs.zookeeper.laterelection;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+import static quorumbook.labs.zookeeper.laterelection.LaterElection.THIRD;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Elections;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Prediction;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.probe.EnsembleProbe;
+import quorumbook.labs.zookeeper.laterelection.LaterElection.Decider;
+
+/** What each server came with, who won, and whether the learner predicted that for the right reason. */
+record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standing> standings) {
+
+    ElectionChecks(Evidence evidence) {
+        this(evidence, new Elections(evidence), Standing.all(evidence.history()));
+    }
+
+    Verdict thirdLedBefore() {
+        return Standing.thirdEpoch(evidence.history())
+                .filter(epoch -> elections.leaders().stream()
+                        .anyMatch(led -> led.server().equals(THIRD) && led.epoch() == epoch))
+                .map(epoch -> pass("zk3 led in epoch {0}", epoch))
+                .orElseGet(() -> evidence.expected("zk3 leads when it fails")
+                        .see("/cluster")
+                        .at(Event.Led.class)
+                        .actual("{0}", elections.describeLeaders()));
+    }
+
+    Verdict twoMissedOneTransaction() {
+        elections.requireSettled();
+        List<Long> lags = standings.size() == 5
+                ? IntStream.rangeClosed(1, 5)
+                        .mapToObj(server -> standing(server).behind(standing(1)))
+                        .toList()
+                : List.of();
+        if (lags.equals(List.of(0L, 0L, 0L, 1L, 1L))) {
+            return pass("(epoch, zxid, server) {0}", described());
+        }
+        Optional<Zxid> expiry = evidence.find(LaterElection.LAST_EXPIRY)
+                .filter(zxid -> standings.containsKey(NodeId.zk(5))
+                        && zxid.compareTo(standing(5).zxid()) > 0);
+        if (expiry.isPresent()) {
+            return unknownThen(
+                    Elections.RESET,
+                    "a session expired after zk5 had left, which added transaction {0}: {1}",
+                    expiry.get(),
+                    described());
+        }
+        for (NodeId server : Standing.running(evidence.history())) {
+            if (!standings.containsKey(server) && evidence.has(EnsembleProbe.LOG_TRUNCATED.of(server))) {
+                return unknownThen(
+                        "let the servers elect a leader; if they have one, /reset",
+                        "{0} has looked for a leader for so long that its server log has lost the first votes",
+                        server);
+            }
+        }
+        Failure failure = evidence.expected(
+                        "zk1, zk2 and zk3 with the same last zxid, zk4 and zk5 with the one before it, all in one epoch")
+                .see("/cluster")
+                .at(Event.Observed.class);
+        if (standings.values().stream().map(Standing::epoch).distinct().count() > 1) {
+            return failure.actual("(epoch, zxid, server) {0}: {1}", described(), elections.describeLeaders());
+        }
+        return lags.equals(Collections.nCopies(5, 0L))
+                ? failure.actual("(epoch, zxid, server) {0}: no server has missed anything", described())
+                : failure.actual("(epoch, zxid, server) {0}", described());
+    }
+
+    private List<String> described() {
+        return IntStream.rangeClosed(1, 5)
+                .mapToObj(NodeId::zk)
+                .map(this::described)
+                .toList();
+    }
+
+    private String described(NodeId server) {
+        if (!standings.containsKey(server)) {
+            return Message.of("{0} nothing", server);
+        }
+        Standing standing = standing(server.number());
+        long lag = standings.containsKey(NodeId.zk(1)) ? standing.behind(standing(1)) : 0;
+        if (lag < 0) {
+            return Message.of("{0} not of the same history as zk1", standing);
+        }
+        return lag == 0 ? standing.toString() : Message.of("{0} {1} behind", standing, lag);
+    }
+
+    private Standing standing(int server) {
+        return require(
+                Optional.ofNullable(standings.get(NodeId.zk(server))), "the last zxid of zk{0} is not known", server);
+    }
+
+    Verdict thirdAndFifthAreDown() {
+        Observation now = evidence.last(Event.Observed.class).observation();
+        List<String> up = Stream.of(THIRD, NodeId.zk(5))
+                .flatMap(server -> now.of(server).stream())
+                .filter(sight -> sight.role() != Role.DOWN)
+                .map(sight -> Message.of("{0} is there: {1}", sight.node(), EnsembleProbe.state(sight)))
+                .toList();
+        return up.isEmpty()
+                ? pass("zk3 and zk5 do not run")
+                : evidence.expected("zk3 and zk5 do not run")
+                        .see("/cluster")
+                        .at(Event.Observed.class)
+                        .actual("{0}", up);
+    }
+
+    Verdict secondLeads() {
+        long due = require(Standing.thirdEpoch(evidence.history()), "the epoch of zk3 is not known") + 1;
+        Verdict states = elections.haveStates(
+                List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(4)), "zk1 follower, zk2 leader, zk4 follower");
+        if (!(states instanceof Verdict.Pass)) {
+            return states;
+        }
+        long epoch = evidence.get(EnsembleProbe.EPOCH.of(NodeId.zk(2)));
+        return epoch == due
+                ? pass("zk1 follower, zk2 leader, zk4 follower, in epoch {0}", due)
+                : unknownThen(
+                        Elections.RESET,
+                        "zk2 leads in epoch {0}, not in {1}: the servers needed more than one election",
+                        epoch,
+                        due);
+    }
+
+    Verdict lastWriteSurvived() {
+        String ledger = evidence.given("ledger");
+        String news = evidence.given("news");
+        Optional<Znode> znode = evidence.tree().find(ledger);
+        Zxid last = standing(1).zxid();
+        boolean isThere = znode.filter(each -> each.data().equals(news) && each.mzxid() == last.bits())
+                .isPresent();
+        // A learner who tests the new leader with a write overwrites the news.
+        boolean overwritten = znode.filter(each -> Zxid.of(each.mzxid()).epoch() > last.epoch())
+                        .isPresent()
+                && evidence.find(LaterElection.LAST_WRITE).equals(Optional.of(last + " " + news));
+        if (isThere || overwritten) {
+            return pass("zk4 got {0} at {1}, written by {2}", news, ledger, last);
+        }
+        Failure failure = evidence.expected(
+                        "{0} on zk4 holds {1}, written by transaction {2}, the last one before zk3 failed",
+                        ledger, news, last)
+                .see("zk get -s {0}", ledger)
+                .at(Event.TreeSeen.class);
+        return znode.map(each -> failure.actual(
+                        "it holds {0}, written by {1}", Typos.visible(each.data()), Message.hex(each.mzxid())))
+                .orElseGet(() -> failure.actual("it is not there"));
+    }
+
+    Verdict leaderWasPredicted() {
+        Prediction<Optional<NodeId>> prediction =
+                LaterElection.NEXT_LEADER.answer(evidence, new Steps(evidence).deadline());
+        return prediction.value().equals(Optional.of(NodeId.zk(2)))
+                ? prediction.right()
+                : prediction
+                        .wrong()
+                        .see("/logs zk4 100")
+                        .actual(
+                                "zk2 leads: they came with (epoch, zxid, server) {0}",
+                                List.of(standing(1), standing(2), standing(4)));
+    }
+
+    Verdict decider(Question<Decider> question, int one, int other) {
+        Prediction<Decider> prediction = question.answer(evidence, new Steps(evidence).deadline());
+        Standing left = standing(one);
+        Standing right = standing(other);
+        if (left.epoch() != right.epoch()) {
+            return prediction.compare(
+                    Decider.EPOCH,
+                    "{0} against {1}, as (epoch, zxid, server): the epochs differ, so nothing else is compared",
+                    left,
+                    right);
+        }
+        return left.zxid().equals(right.zxid())
+                ? prediction.compare(
+                        Decider.SID,
+                        "{0} against {1}, as (epoch, zxid, server): epochs and zxids are equal, the numbers differ",
+                        left,
+                        right)
+                : prediction.compare(
+                        Decider.ZXID,
+                        "{0} against {1}, as (epoch, zxid, server): the epochs are equal, the zxids differ",
+                        left,
+                        right);
+    }
+}

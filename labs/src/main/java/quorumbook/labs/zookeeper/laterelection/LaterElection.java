@@ -1,0 +1,195 @@
+package quorumbook.labs.zookeeper.laterelection;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.KeeperException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Elections;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.observe.CurrentEpochs;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.SessionEnd;
+import quorumbook.labs.observe.Stored;
+import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.probe.EnsembleProbe;
+import quorumbook.labs.workload.TreeWalk;
+import quorumbook.labs.workload.ZooKeeperClient;
+
+/**
+ * Three of five servers have the last transaction, two have missed it, and the leader fails. What each server had is read from its
+ * vote if it took part in the election, and from its disk if it did not.
+ */
+public final class LaterElection extends Exercise {
+    static final NodeId THIRD = NodeId.zk(3);
+    static final NodeId FOURTH = NodeId.zk(4);
+
+    private static final AnswerType<Decider> DECIDER = AnswerType.oneOf(
+            "epoch, zxid or sid",
+            "epoch",
+            Map.of(
+                    "epoch",
+                    Decider.EPOCH,
+                    "zxid",
+                    Decider.ZXID,
+                    "sid",
+                    Decider.SID,
+                    "myid",
+                    Decider.SID,
+                    "id",
+                    Decider.SID));
+    static final Question<Optional<NodeId>> NEXT_LEADER = new Question<>(
+            "next-leader", "zk3 and zk5 are down. Who leads zk1, zk2 and zk4?", AnswerType.serverOrNone());
+    static final Question<Decider> TWO_OR_FOUR =
+            new Question<>("between-2-and-4", "What decides between zk2 and zk4: epoch, zxid or sid?", DECIDER);
+    static final Question<Decider> ONE_OR_TWO =
+            new Question<>("between-1-and-2", "What decides between zk1 and zk2: epoch, zxid or sid?", DECIDER);
+
+    /** In a prediction's situation: the highest epoch on any disk, unless zk3 led undisputed. */
+    static final Note<Long> LATEST_EPOCH = Note.number("latest epoch");
+
+    static final Note<Zxid> LAST_ZXID = Note.zxid("last zxid on the disk of ");
+    static final Note<Zxid> LAST_EXPIRY = Note.zxid("last expiry on the disk of zk3");
+
+    /** The zxid and the value of the last write to the ledger while zk3 led. */
+    static final Note<String> LAST_WRITE = Note.text("last write of the ledger on the disk of zk3");
+
+    /** What votes are compared by, in the order of FastLeaderElection.totalOrderPredicate. */
+    enum Decider {
+        EPOCH,
+        ZXID,
+        SID
+    }
+
+    public LaterElection() {
+        super(named("zookeeper/later-election")
+                .on(Ensemble.of(5).stopped())
+                .given(draw -> draw.word("ledger", "/ledger-").word("news", "news-"))
+                .asks(NEXT_LEADER, TWO_OR_FOUR, ONE_OR_TWO)
+                .inspect(LaterElection::inspect));
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
+        Map<String, String> situation = EnsembleProbe.situation(bench);
+        if (!thirdLeadsAlone(situation)) {
+            LATEST_EPOCH.put(
+                    situation,
+                    CurrentEpochs.on(bench.cluster()).values().stream()
+                            .mapToLong(Long::parseLong)
+                            .max()
+                            .orElse(0));
+        }
+        return situation;
+    }
+
+    /** A leader that wakes from a pause briefly says that it leads, while its successor may be paused or isolated. */
+    static boolean thirdLeadsAlone(Map<String, String> situation) {
+        Event.Predicted moment = new Event.Predicted(Instant.EPOCH, "", "", situation);
+        return EnsembleProbe.SETTLED.in(moment).orElse(false)
+                && IntStream.rangeClosed(1, 5)
+                        .mapToObj(NodeId::zk)
+                        .allMatch(server -> EnsembleProbe.STATE
+                                .of(server)
+                                .in(moment)
+                                .orElse("")
+                                .matches(server.equals(THIRD) ? "leader" : "follower|down"));
+    }
+
+    private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {
+        List<Event> now = EnsembleProbe.inspect(bench);
+        List<Event> seen = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
+        seen.addAll(now);
+        Instant at = bench.clock().instant();
+        Stored onThird = Stored.on(bench.cluster(), THIRD);
+        for (NodeSpec server : bench.cluster().spec().nodes()) {
+            if (bench.cluster().condition(server.id()) != Condition.RUNNING) {
+                Stored stored = server.id().equals(THIRD) ? onThird : Stored.on(bench.cluster(), server.id());
+                stored.lastZxid()
+                        .ifPresent(zxid -> seen.add(LAST_ZXID.of(server.id()).event(at, zxid)));
+            }
+        }
+        onThird.sessionEnds().stream()
+                .filter(SessionEnd::expired)
+                .forEach(end -> seen.add(LAST_EXPIRY.event(at, end.zxid())));
+        Observation roles = new History(bench.given(), now)
+                .last(Event.Observed.class)
+                .orElseThrow()
+                .observation();
+        if (EnsembleProbe.hasRole(roles, FOURTH, Role.FOLLOWER) || EnsembleProbe.hasRole(roles, FOURTH, Role.LEADER)) {
+            String ledger = bench.given().value("ledger");
+            onThird.valuesOf(ledger, Zxid.of(0)).stream()
+                    .reduce((earlier, later) -> later)
+                    .ifPresent(write -> seen.add(LAST_WRITE.event(at, write.zxid() + " " + write.value())));
+            try (ZooKeeperClient client = ZooKeeperClient.open(
+                    "lab", bench.cluster().client(FOURTH).toString(), Worker.CALL_TIMEOUT, bench.journal())) {
+                seen.add(TreeWalk.see(client.zooKeeper(), ledger, bench.clock()));
+            }
+        }
+        return seen;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String led = "third-server-led-before";
+        String behind = "two-missed-one-transaction";
+        String leads = "second-server-leads";
+        return List.of(
+                undisturbed(led, "zk3 led before it failed", ElectionChecks::thirdLedBefore),
+                undisturbed(
+                                behind,
+                                "zk4 and zk5 missed one transaction, zk1, zk2 and zk3 have it",
+                                ElectionChecks::twoMissedOneTransaction)
+                        .after(led),
+                undisturbed("third-and-fifth-are-down", "zk3 and zk5 are down", ElectionChecks::thirdAndFifthAreDown)
+                        .after(behind),
+                undisturbed(leads, "zk2 leads in the next epoch, zk1 and zk4 follow", ElectionChecks::secondLeads)
+                        .after(behind),
+                undisturbed(
+                                "last-write-survived",
+                                "zk4 has the write that it had missed",
+                                ElectionChecks::lastWriteSurvived)
+                        .after(leads),
+                check(
+                        "answers-were-sealed-in-time",
+                        "your answers were locked in before the servers could vote",
+                        e -> new Steps(e).deadline().metBy(e, NEXT_LEADER, TWO_OR_FOUR, ONE_OR_TWO)),
+                undisturbed("you-foretold-the-leader", "you predicted the leader", ElectionChecks::leaderWasPredicted)
+                        .after(leads),
+                undisturbed(
+                                "you-know-why-not-the-fourth",
+                                "you know what decides between zk2 and zk4",
+                                checks -> checks.decider(TWO_OR_FOUR, 2, 4))
+                        .after(leads),
+                undisturbed(
+                                "you-know-why-not-the-first",
+                                "you know what decides between zk1 and zk2",
+                                checks -> checks.decider(ONE_OR_TWO, 1, 2))
+                        .after(leads));
+    }
+
+    /** A check that does not charge the learner with what the servers did by themselves. */
+    private static Check undisturbed(String id, String claim, Function<ElectionChecks, Verdict> rule) {
+        Judge judge = e -> rule.apply(new ElectionChecks(e));
+        return check(
+                id, claim, e -> new Elections(e).unlessDisturbed(judge.verdict(e), new Steps(e).hadExtraElections()));
+    }
+}

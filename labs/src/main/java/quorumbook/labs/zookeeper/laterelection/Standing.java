@@ -1,0 +1,126 @@
+package quorumbook.labs.zookeeper.laterelection;
+
+import static quorumbook.labs.zookeeper.laterelection.LaterElection.THIRD;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Elections;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.probe.EnsembleProbe;
+
+/** The epoch and the last zxid with which a server went, or would go, into the election after zk3. */
+record Standing(NodeId server, long epoch, Zxid zxid) {
+
+    @Override
+    public String toString() {
+        return Message.of("{0} ({1}, {2}, {3})", server, epoch, zxid, server.number());
+    }
+
+    /** How many of the other's transactions this server lacks; -1 if they cannot be compared. */
+    long behind(Standing best) {
+        if (epoch != best.epoch) {
+            return -1;
+        }
+        // A server that joined a leader has everything of earlier epochs.
+        return zxid.epoch() < best.zxid.epoch() ? best.zxid.counter() : Math.max(-1, best.zxid.bits() - zxid.bits());
+    }
+
+    /** The epoch that ended when zk3 left: from its vote if it is back, else from its disk. Empty if it never ran. */
+    static Optional<Long> thirdEpoch(History history) {
+        boolean isBack = running(history).contains(THIRD);
+        return new Elections(Evidence.of(history))
+                .firstVote(THIRD)
+                .map(Event.Voted::epoch)
+                .filter(epoch -> epoch > 0 && isBack)
+                .or(() -> EnsembleProbe.EPOCH.of(THIRD).in(history));
+    }
+
+    static Map<NodeId, Standing> all(History history) {
+        Map<NodeId, Standing> standings = new LinkedHashMap<>();
+        thirdEpoch(history)
+                .ifPresent(epoch -> servers(history)
+                        .forEach(sight -> (runs(sight)
+                                        ? voted(history, sight, epoch)
+                                        : of(
+                                                history,
+                                                sight.node(),
+                                                LaterElection.LAST_ZXID
+                                                        .of(sight.node())
+                                                        .in(history)))
+                                .ifPresent(standing -> standings.put(sight.node(), standing))));
+        return standings;
+    }
+
+    static List<NodeId> running(History history) {
+        return servers(history).stream()
+                .filter(Standing::runs)
+                .map(ServerSight::node)
+                .toList();
+    }
+
+    private static List<ServerSight> servers(History history) {
+        return history.last(Event.Observed.class)
+                .map(seen -> seen.observation().servers())
+                .orElse(List.of());
+    }
+
+    private static boolean runs(ServerSight sight) {
+        return sight.condition() == Condition.RUNNING || sight.condition() == Condition.ISOLATED;
+    }
+
+    /**
+     * A running server's first vote for itself since it was last in step with zk3's epoch. Later votes do not count, because a follower
+     * is brought up to date after an election. Without an election, its current state counts.
+     */
+    private static Optional<Standing> voted(History history, ServerSight sight, long epoch) {
+        NodeId server = sight.node();
+        Optional<Standing> voted = Optional.empty();
+        boolean truncated = EnsembleProbe.LOG_TRUNCATED.of(server).in(history).isPresent();
+        for (Event event : history.events()) {
+            if (isInStep(event, server, epoch)) {
+                voted = Optional.empty();
+                truncated = false;
+            } else if (voted.isEmpty()
+                    && event instanceof Event.Voted vote
+                    && vote.server().equals(server)
+                    && vote.leader() == server.number()) {
+                voted = Optional.of(new Standing(server, vote.epoch(), vote.zxid()));
+            }
+        }
+        if (!truncated) {
+            return voted.or(() -> of(history, server, sight.lastZxid()));
+        }
+        // Its log begins during that election or later, but its next leader logged what it found.
+        Note<Zxid> found = EnsembleProbe.FOUND_BY_LEADER.of(server);
+        return voted.filter(standing -> standing.epoch() == epoch)
+                .or(() -> Evidence.of(history).events(found).stream()
+                        .map(found::read)
+                        .filter(zxid -> zxid.epoch() == epoch)
+                        .findFirst()
+                        .map(zxid -> new Standing(server, epoch, zxid)));
+    }
+
+    private static boolean isInStep(Event event, NodeId server, long epoch) {
+        Note<Long> joined = EnsembleProbe.JOINED.of(server);
+        return event instanceof Event.Led led
+                ? led.server().equals(server) && led.epoch() == epoch
+                : joined.matches(event) && joined.read((Event.Noted) event) == epoch;
+    }
+
+    private static Optional<Standing> of(History history, NodeId server, Optional<Zxid> last) {
+        return EnsembleProbe.EPOCH
+                .of(server)
+                .in(history)
+                .flatMap(epoch -> last.map(zxid -> new Standing(server, epoch, zxid)));
+    }
+}

@@ -1,0 +1,70 @@
+package quorumbook.labs.zookeeper.laterelection;
+
+import static quorumbook.labs.zookeeper.laterelection.LaterElection.THIRD;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Actions;
+import quorumbook.labs.kit.Deadline;
+import quorumbook.labs.kit.Elections;
+import quorumbook.labs.kit.Evidence;
+
+/** What the learner did to the servers, compared with the steps of the lesson. */
+record Steps(Evidence evidence) {
+    /** The steps of one group may come in any order. A positive number starts that server, a negative one takes it down. */
+    private static final List<Set<Integer>> LESSON =
+            List.of(Set.of(1, 2, 3), Set.of(4, 5), Set.of(-4, -5), Set.of(-3), Set.of(4));
+
+    Deadline deadline() {
+        Evidence early = electionStart().map(evidence::before).orElse(evidence);
+        // A learner who restarts zk3 and kills it at once has already seen its successor, who began a later epoch.
+        long epoch = Standing.thirdEpoch(evidence.history()).orElse(Long.MAX_VALUE);
+        return new Deadline(
+                "a server is started after zk3 has failed",
+                answer -> early.contains(answer)
+                        && LaterElection.LATEST_EPOCH.in(answer).orElse(0L) <= epoch);
+    }
+
+    /** The first start after zk3 left for the last time. */
+    private Optional<Event.Done> electionStart() {
+        return evidence.actions()
+                .on(THIRD)
+                .where(done -> !Actions.verb(done).bringsUp())
+                .last()
+                .flatMap(left -> evidence.since(left)
+                        .actions()
+                        .where(done -> Actions.verb(done).bringsUp())
+                        .first());
+    }
+
+    /** A learner who starts zk4 and zk5 too early gets another first leader, and causes the extra election by stopping it. */
+    boolean hadExtraElections() {
+        List<Event.Led> leaders = new Elections(evidence).leaders();
+        return leaders.size() > (electionStart().isPresent() ? 2 : 1)
+                && leaders.get(0).server().equals(THIRD)
+                && followTheLesson();
+    }
+
+    private boolean followTheLesson() {
+        Deque<Set<Integer>> groups =
+                LESSON.stream().map(HashSet::new).collect(Collectors.toCollection(ArrayDeque::new));
+        for (Event.Done done : evidence.actions().all()) {
+            int step = switch (Actions.verb(done)) {
+                case STARTED -> Actions.node(done).number();
+                case STOPPED, KILLED, PAUSED -> -Actions.node(done).number();
+                default -> 0;
+            };
+            if (groups.isEmpty() || !groups.getFirst().remove(step)) {
+                return false;
+            }
+            groups.removeIf(Set::isEmpty);
+        }
+        return true;
+    }
+}

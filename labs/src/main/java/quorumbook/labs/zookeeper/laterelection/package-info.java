@@ -1,0 +1,5 @@
+/** The exercise zookeeper/later-election. */
+@NullMarked
+package quorumbook.labs.zookeeper.laterelection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,207 @@
+package quorumbook.labs.zookeeper.lock;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.skipped;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknown;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Invariant;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Trial;
+
+/** A trial ends early when a copy breaks a rule. One check then fails, and those that lack evidence are skipped. */
+record LockChecks(Evidence trial) {
+
+    /** What the copies report after the end, while they are shut down, does not count. */
+    static LockChecks of(Evidence evidence) {
+        Evidence trial = evidence.lastTrial();
+        return new LockChecks(
+                trial.has(Trial.END)
+                        ? trial.part(
+                                0, trial.before(Trial.END).history().events().size() + 1)
+                        : trial);
+    }
+
+    Verdict eachCopyQueues() {
+        Checks.requireCallable(trial, "work(String lock)");
+        Failure failure = trial.expected("an ephemeral sequential znode of each copy, right below the lock");
+        long copies = trial.find(LockNotes.COPIES).orElse(5L);
+        for (int number = 1; number <= copies; number++) {
+            String copy = "copy " + number;
+            Note<String> none = LockNotes.NO_ZNODE.of(copy);
+            Note<LockNotes.Queued> znode = LockNotes.ZNODE.of(copy);
+            if (trial.has(none)) {
+                return failure.at(none).actual("{0} has none: {1}", copy, trial.get(none));
+            }
+            if (!trial.has(znode)) {
+                return undecided();
+            }
+            if (!trial.get(znode).ephemeral()) {
+                return failure.at(znode).actual("the znode of {0} is persistent", copy);
+            }
+            if (trial.has(LockNotes.NOT_NUMBERED.of(copy))
+                    || LockNotes.sequence(trial.get(znode).name()).isEmpty()) {
+                return failure.at(znode)
+                        .actual(
+                                "the znode of {0} is {1}, without a number of its parent",
+                                copy, trial.get(znode).name());
+            }
+        }
+        return pass("{0} copies, each with an ephemeral sequential znode", copies);
+    }
+
+    Verdict oneZnodeAfterALostReply() {
+        Note<String> none = LockNotes.NO_ZNODE_AFTER_LOST_REQUEST;
+        if (trial.has(none)) {
+            return trial.expected(
+                            "{0} creates its znode again, since its first create never arrived",
+                            role(LockNotes.LOSES_REQUEST))
+                    .at(none)
+                    .actual("it has none: {0}", trial.get(none));
+        }
+        List<String> znodes = trial.find(LockNotes.ZNODES_AFTER_LOST_REPLY).orElseThrow(() -> stopWith(undecided()));
+        String copy = role(LockNotes.LOSES_REPLY);
+        Failure failure = trial.expected("{0} waits, with the one znode that its create made", copy);
+        if (trial.has(LockNotes.END_AFTER_LOST_REPLY)) {
+            return failure.at(LockNotes.END_AFTER_LOST_REPLY)
+                    .actual("it {0}, although its create had made a znode", trial.get(LockNotes.END_AFTER_LOST_REPLY));
+        }
+        if (trial.has(LockNotes.WAITS_FOR_ITSELF)) {
+            return failure.at(LockNotes.WAITS_FOR_ITSELF)
+                    .actual("it waits for its own znode to go, as if that were another's");
+        }
+        failure.at(LockNotes.ZNODES_AFTER_LOST_REPLY);
+        return switch (znodes.size()) {
+            case 0 -> failure.actual("it waits, and has none in the queue");
+            case 1 ->
+                trial.passIfProved("the reply to its create was lost, and {0} waits with {1}", copy, znodes.get(0));
+            default -> failure.actual("it has {0} in the queue: {1}", znodes.size(), znodes);
+        };
+    }
+
+    Verdict oneHolderAtATime() {
+        if (trial.has(LockNotes.LEFT_THE_QUEUE)) {
+            return trial.expected("the holder's znode stays in the queue until the holder has reported released")
+                    .at(LockNotes.LEFT_THE_QUEUE)
+                    .actual("{0} when its znode was gone", trial.get(LockNotes.LEFT_THE_QUEUE));
+        }
+        // stops-when-cut-off judges the work of the two copies that lose the lock. Each event keeps its index.
+        List<String> losers = List.of(role(LockNotes.LOSES_SESSION), withoutZnode());
+        return judged(history -> oneHolder()
+                .look(new History(
+                        history.given(),
+                        history.events().stream()
+                                .map(event -> event instanceof Event.Used used && losers.contains(used.client())
+                                        ? new Event.Reported(used.at(), used.client(), Contender.USE, "")
+                                        : event)
+                                .toList())));
+    }
+
+    private Invariant oneHolder() {
+        return new quorumbook.labs.history.invariant.OneHolderAtATime(lock(), 4);
+    }
+
+    Verdict firstComeFirstServed() {
+        return new WatchChecks(this)
+                .waitsForALaterOne()
+                .orElseGet(() -> judged(new quorumbook.labs.history.invariant.FirstComeFirstServed(lock(), 2)));
+    }
+
+    private Verdict judged(Invariant invariant) {
+        Verdict verdict = trial.satisfies(invariant);
+        return verdict instanceof Verdict.Fail || isWhole() ? verdict : undecided();
+    }
+
+    Verdict theNextOneFollows() {
+        if (trial.has(LockNotes.STUCK)) {
+            LockNotes.Stuck stuck = trial.get(LockNotes.STUCK);
+            return trial.expected("{0}", stuck.expected()).at(LockNotes.STUCK).actual("{0}", stuck.actual());
+        }
+        if (!isWhole()) {
+            return undecided();
+        }
+        for (Event.Noted end : trial.all(Event.Noted.class)) {
+            for (String copy : LockNotes.END.subjectOf(end).stream().toList()) {
+                if (!reports(copy).equals(List.of(Contender.ACQUIRED, Contender.USE, Contender.RELEASED))) {
+                    return trial.expected("{0} reports acquired, use, released", copy)
+                            .at(end)
+                            .actual("{0} reported {1}", copy, reports(copy));
+                }
+                if (end.value().equals(LockNotes.NOT_ENDED)) {
+                    return trial.expected("the call of {0} returns after released", copy)
+                            .at(end)
+                            .actual("it has not ended");
+                }
+            }
+        }
+        return trial.passIfProved("after a release, a death and a lost session the next one acquired");
+    }
+
+    private List<String> reports(String copy) {
+        Set<String> reports = new LinkedHashSet<>();
+        for (Event event : trial.history().events()) {
+            if (event instanceof Event.Acquired acquired && acquired.client().equals(copy)) {
+                reports.add(Contender.ACQUIRED);
+            } else if (event instanceof Event.Used used && used.client().equals(copy)) {
+                reports.add(Contender.USE);
+            } else if (event instanceof Event.Released released
+                    && released.client().equals(copy)) {
+                reports.add(Contender.RELEASED);
+            }
+        }
+        return List.copyOf(reports);
+    }
+
+    Verdict stopsWhenCutOff() {
+        String cutOff = role(LockNotes.LOSES_SESSION);
+        if (trial.all(Event.Gone.class).stream().noneMatch(gone -> gone.client().equals(cutOff))) {
+            return undecided();
+        }
+        if (!(trial.satisfies(oneHolder()) instanceof Verdict.Pass)) {
+            return trial.unlessStarved(LockNotes.TIME_TO_NOTICE, judged(oneHolder()));
+        }
+        requireEnd(LockNotes.END_AFTER_LOST_SESSION, "the call of {0} ends, since its session is lost", cutOff);
+        requireEnd(LockNotes.END_AFTER_LOST_ZNODE, "the call of {0} ends, since its znode is gone", withoutZnode());
+        return pass(
+                "{0} did not use it after that: it {1}",
+                cutOff, require(trial.find(LockNotes.END_AFTER_LOST_SESSION), "{0} neither went on nor ended", cutOff));
+    }
+
+    private void requireEnd(Note<String> end, String expected, String copy) {
+        if (trial.find(end).equals(Optional.of(LockNotes.NOT_ENDED))) {
+            throw stopWith(trial.expected(expected, copy).at(end).actual("it has not ended"));
+        }
+    }
+
+    boolean isWhole() {
+        return trial.find(Trial.END).equals(Optional.of(Trial.End.WHOLE));
+    }
+
+    Verdict undecided() {
+        return trial.has(Trial.END) ? skipped("the trial ended before this was tested") : unknown("no trial has ended");
+    }
+
+    // The defaults below are for older histories of format 1, which lack these notes.
+    private String role(Note<String> role) {
+        return trial.find(role).orElse("copy 4");
+    }
+
+    private String withoutZnode() {
+        return trial.find(LockNotes.LOSES_ZNODE).orElse(role(LockNotes.LOSES_SESSION));
+    }
+
+    private String lock() {
+        return trial.find(LockNotes.LOCK).or(() -> trial.find(Trial.NUMBER)).orElse("");
+    }
+}

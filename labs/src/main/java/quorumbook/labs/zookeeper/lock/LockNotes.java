@@ -1,0 +1,103 @@
+package quorumbook.labs.zookeeper.lock;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.Patience;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.ConnectionErrors;
+import quorumbook.labs.kit.Trial;
+
+/** What a trial of the lock records. A name that ends in a space takes a copy as its subject. */
+final class LockNotes {
+    static final int DIGITS = 10;
+
+    /** The value of a note about the end of a call, if the call still runs. */
+    static final String NOT_ENDED = "has not ended";
+
+    static final String NOBODY = "nobody";
+
+    static final Note<String> LOCK = Note.text("lock");
+    static final Note<Long> COPIES = Note.number("copies");
+
+    // Which copy gets which fault.
+    static final Note<String> LOSES_REPLY = Note.text("hears no answer");
+    static final Note<String> LOSES_REQUEST = Note.text("is not heard");
+    static final Note<String> LOSES_SESSION = Note.text("is cut off");
+    static final Note<String> LOSES_ZNODE = Note.text("loses its znode");
+
+    static final Note<Queued> ZNODE = new Note<>(
+            "znode of ",
+            text -> new Queued(text.startsWith("ephemeral "), text.substring(text.indexOf(' ') + 1)),
+            znode -> (znode.ephemeral() ? "ephemeral " : "persistent ") + znode.name());
+    static final Note<String> NO_ZNODE = Note.text("no znode of ");
+    static final Note<String> NOT_NUMBERED = Note.text("no number of ");
+    static final Note<String> NO_ZNODE_AFTER_LOST_REQUEST = Note.text("no znode after the lost request");
+    static final Note<List<String>> ZNODES_AFTER_LOST_REPLY = znodes("znodes after the lost reply");
+    static final Note<String> WAITS_FOR_ITSELF = Note.text("waits for itself");
+    static final Note<String> LEFT_THE_QUEUE = Note.text("out of the queue");
+    static final Note<Stuck> STUCK = new Note<>(
+            "stuck",
+            text -> new Stuck(text.split("; ", 2)[0], text.split("; ", 2)[1]),
+            stuck -> stuck.expected() + "; " + stuck.actual());
+
+    static final Note<List<String>> WATCHED_BY = znodes("watched by ");
+
+    /** Recorded last in each snapshot of the watches. */
+    static final Note<Long> CHILD_WATCHES = Note.number("watches on children");
+
+    /** The subject is the release or the death that caused the notifications. */
+    static final Note<LockQueue.Told> NOTIFIED = new Note<>(
+            "told of ",
+            text -> new LockQueue.Told(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
+            told -> told.deleted() + " " + told.children());
+
+    /** The copy that polls although it has a watch, or {@link #NOBODY}. */
+    static final Note<String> POLLER = Note.text("asks on and on");
+
+    static final Note<String> TIME_TO_NOTICE = Note.text("time to notice the loss of a session");
+
+    // How calls ended.
+    static final Note<String> END = Note.text("end of ");
+    static final Note<String> END_AFTER_LOST_REPLY = Note.text("ended after the lost reply");
+    static final Note<String> END_AFTER_LOST_SESSION = Note.text("ended after the loss of its session");
+    static final Note<String> END_AFTER_LOST_ZNODE = Note.text("ended after the loss of its znode");
+
+    record Queued(boolean ephemeral, String name) {}
+
+    /** Why no copy acquired the lock, as the two halves of a message. */
+    record Stuck(String expected, String actual) {}
+
+    private LockNotes() {}
+
+    /** A name may contain spaces but no slash, so each is stored after a slash. */
+    private static Note<List<String>> znodes(String name) {
+        return new Note<>(
+                name,
+                text -> Stream.of(text.split(text.startsWith("/") ? "/" : " "))
+                        .filter(each -> !each.isEmpty())
+                        .toList(),
+                names -> names.stream().map("/"::concat).collect(Collectors.joining()));
+    }
+
+    /** The number at the end of a sequential znode's name. */
+    static OptionalLong sequence(String name) {
+        return name.matches(".*\\d{" + DIGITS + "}")
+                ? OptionalLong.of(Long.parseLong(name.substring(name.length() - DIGITS)))
+                : OptionalLong.empty();
+    }
+
+    /** The start of a name may be long, and its number is enough to identify it. */
+    static String abbreviated(String znode) {
+        return "…" + znode.substring(Math.max(0, znode.length() - DIGITS));
+    }
+
+    /** Records what a copy did. Doing nothing, or failing on its connection, counts as a timeout. */
+    static <T> void outcome(Trial trial, Note<T> note, Optional<T> did, T nothing, Patience patience) {
+        boolean acted =
+                did.filter(what -> !ConnectionErrors.isNamedIn(what.toString())).isPresent();
+        trial.note(note, did.orElse(nothing), acted ? Optional.empty() : Optional.of(patience.waited()));
+    }
+}

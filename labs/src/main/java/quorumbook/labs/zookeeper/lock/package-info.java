@@ -1,0 +1,5 @@
+/** The exercise zookeeper/lock. */
+@NullMarked
+package quorumbook.labs.zookeeper.lock;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,161 @@
+package quorumbook.labs.zookeeper.nodekinds;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Prediction;
+import quorumbook.labs.zookeeper.nodekinds.Siblings.Child;
+import quorumbook.labs.zookeeper.nodekinds.Siblings.Kind;
+
+/** The children at the moment of the answer to left-after-close, and what became of them. */
+record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, List<Child> children) {
+    private static final String BEING_REMOVED = "the session has ended, and its znodes are still being removed";
+
+    static KindChecks of(Evidence evidence) {
+        Siblings siblings = Siblings.of(evidence);
+        Event.Predicted answer = evidence.history()
+                .prediction(NodeKinds.LEFT_AFTER_CLOSE.id())
+                .orElseThrow(() -> stopWith(NodeKinds.LEFT_AFTER_CLOSE.unanswered(evidence)));
+        return new KindChecks(evidence, answer, siblings, siblings.at(answer));
+    }
+
+    Verdict fourKindsAtOnce() {
+        Set<Kind> missing = EnumSet.allOf(Kind.class);
+        missing.removeAll(kinds(children));
+        if (missing.isEmpty()) {
+            return pass("when you answered: {0}", children);
+        }
+        Failure failure = expected("one znode of each kind when you answer").at(answer);
+        for (int number = siblings.base(); number < Siblings.creationsAt(answer); number++) {
+            String name = siblings.created(number).orElseThrow();
+            if (Siblings.wasThere(answer, name) && siblings.isNumberedByHand(number)) {
+                return failure.actual(
+                        "missing: {0}; {1} was numbered by hand: the server would have given out {2}",
+                        missing, name, Siblings.suffix(number));
+            }
+        }
+        return failure.actual("there then: {0}; missing: {1}", children, missing);
+    }
+
+    Verdict oneSession() {
+        Set<String> owners = ephemerals().stream()
+                .map(child -> Message.hex(child.owner()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return owners.size() == 1
+                ? pass("session {0} owned both", owners)
+                : expected("one ephemeralOwner for all ephemeral znodes")
+                        .at(answer)
+                        .actual("several: {0}", owners);
+    }
+
+    Verdict leftWithTheirSession() {
+        long owner = ephemerals().get(0).owner();
+        String session = Message.hex(owner);
+        require(
+                !evidence.last(Event.SessionsSeen.class).alive().isEmpty(),
+                "the server did not say which sessions are alive");
+        List<String> left =
+                ephemerals().stream().filter(this::isThere).map(Child::name).toList();
+        if (!left.isEmpty()) {
+            require(isAlive(owner), BEING_REMOVED);
+            return expected("session {0} has ended", session)
+                    .at(Event.SessionsSeen.class)
+                    .actual(
+                            "it is alive, and so is {0} (a session that is not closed lives on until its timeout)",
+                            left);
+        }
+        List<Event.ZnodeChanged> removals =
+                ephemerals().stream().map(this::removal).toList();
+        List<String> zxids = removals.stream()
+                .map(Event.ZnodeChanged::zxid)
+                .distinct()
+                .sorted()
+                .map(Message::hex)
+                .toList();
+        Failure failure = expected("the end of session {0} removes the ephemeral znodes", session)
+                .at(removals.toArray(Event[]::new));
+        if (isAlive(owner)) {
+            return failure.actual("they were deleted in transaction {0}, and the session is alive", zxids);
+        }
+        String end = Message.hex(evidence.get(NodeKinds.SESSION_END.of(session)));
+        return zxids.equals(List.of(end))
+                ? pass("transaction {0}, the end of session {1}, removed them all", end, session)
+                : failure.actual(
+                        "they were deleted in transaction {0} while the session was alive; it ended in {1}",
+                        zxids, end);
+    }
+
+    private Event.ZnodeChanged removal(Child child) {
+        return evidence.all(Event.ZnodeChanged.class).stream()
+                .filter(event -> event.path().equals(path(child)) && event.zxid() > child.czxid())
+                .findFirst()
+                .orElseThrow(() -> stopWith(
+                        unknownThen("/reset starts again", "the lab's watch missed the removal of {0}", child.name())));
+    }
+
+    Verdict persistentOnesStayed() {
+        List<Child> persistent =
+                children.stream().filter(child -> child.owner() == 0).toList();
+        List<String> gone = persistent.stream()
+                .filter(child -> !isThere(child))
+                .map(Child::name)
+                .toList();
+        List<String> names = persistent.stream().map(Child::name).toList();
+        return gone.isEmpty()
+                ? pass("still there: {0}", names)
+                : expected("still there: {0}", names)
+                        .at(Event.TreeSeen.class)
+                        .actual("deleted since your answer: {0}", gone);
+    }
+
+    Verdict prediction() {
+        Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.answer(evidence);
+        // The tree is read before the sessions, and a session may end between the two reads.
+        require(
+                children.stream().noneMatch(child -> child.isEphemeral() && isThere(child) && !isAlive(child.owner())),
+                BEING_REMOVED);
+        Set<Kind> left = kinds(children.stream().filter(this::isThere).toList());
+        return prediction.compare(left, "left: {0}", left);
+    }
+
+    private List<Child> ephemerals() {
+        List<Child> found = children.stream().filter(Child::isEphemeral).toList();
+        require(!found.isEmpty(), "no ephemeral znode was seen");
+        return found;
+    }
+
+    private boolean isThere(Child child) {
+        return evidence.tree()
+                .find(path(child))
+                .filter(znode -> znode.czxid() == child.czxid())
+                .isPresent();
+    }
+
+    private boolean isAlive(long session) {
+        return evidence.last(Event.SessionsSeen.class).alive().contains(session);
+    }
+
+    private String path(Child child) {
+        return siblings.parent() + "/" + child.name();
+    }
+
+    private Failure expected(String template, Object... arguments) {
+        return evidence.expected(template, arguments).see("zk ls {0}", siblings.parent());
+    }
+
+    private static Set<Kind> kinds(List<Child> children) {
+        return children.stream().flatMap(child -> child.kind().stream()).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,180 @@
+package quorumbook.labs.zookeeper.nodekinds;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.TreeChecks;
+import quorumbook.labs.kit.Znodes;
+import quorumbook.labs.observe.Stored;
+import quorumbook.labs.probe.SessionProbe;
+import quorumbook.labs.workload.TreeWalk;
+import quorumbook.labs.workload.WatchQueue;
+
+/**
+ * The four kinds of znode, and how a parent numbers its children. The lab watches the parent from the start, so it also knows
+ * znodes that are gone at the check. The parent's own counter shows whether the watch missed one.
+ */
+public final class NodeKinds extends Exercise {
+    static final Note<Long> PARENT_CZXID = Note.number("parent-czxid");
+
+    /** The zxid that ended a session; the subject is its id in hexadecimal. */
+    static final Note<Long> SESSION_END = Note.number("end of session ");
+
+    private static final AnswerType<Long> SUFFIX = AnswerType.of("a number such as 7 or 5+2", "42", NodeKinds::suffix);
+    static final Question<Long> AFTER_DELETE = new Question<>(
+            "after-delete", "The last sequential znode was deleted. Which number does the next one get?", SUFFIX);
+    static final Question<Long> AFTER_PLAIN = new Question<>(
+            "after-plain",
+            "A plain znode was created meanwhile. Which number does the next sequential one get?",
+            SUFFIX);
+    static final Question<Set<Siblings.Kind>> LEFT_AFTER_CLOSE = new Question<>(
+            "left-after-close",
+            "Which kinds of the four are left once their session is closed?",
+            AnswerType.of(
+                    "some of persistent, persistent-sequential, ephemeral, ephemeral-sequential",
+                    "persistent ephemeral-sequential",
+                    NodeKinds::kinds));
+
+    public NodeKinds() {
+        super(named("zookeeper/node-kinds")
+                .given(draw -> draw.word("parent", "/kinds-")
+                        .word("play", "/play-")
+                        .number("created", 4, 12)
+                        .put("last", "task-" + Siblings.suffix(draw.soFar().number("created") - 1)))
+                .asks(AFTER_DELETE, AFTER_PLAIN, LEFT_AFTER_CLOSE)
+                .znode("$parent", "", PARENT_CZXID)
+                .setUp(NodeKinds::createAndDeleteChildren)
+                .inspectTree(NodeKinds::inspect));
+    }
+
+    /** Reads 7, 0000000007, 5+2 and task-0000000007. The possessive quantifier keeps a long sum from overflowing the stack. */
+    private static Optional<Long> suffix(String answer) {
+        if (answer.matches("\\d{1,10}(?:\\s*\\+\\s*\\d{1,10})*+")) {
+            return Optional.of(Stream.of(answer.split("\\+"))
+                    .map(String::strip)
+                    .mapToLong(Long::parseLong)
+                    .sum());
+        }
+        return answer.matches("\\S*\\d{10}")
+                ? Optional.of(Long.parseLong(answer.substring(answer.length() - 10)))
+                : Optional.empty();
+    }
+
+    private static Optional<Set<Siblings.Kind>> kinds(String answer) {
+        List<String> words = new ArrayList<>(AnswerType.words(answer.replace('_', '-')));
+        Set<Siblings.Kind> kinds = EnumSet.allOf(Siblings.Kind.class);
+        kinds.removeIf(kind -> !words.contains(kind.toString()));
+        boolean readable = !words.isEmpty()
+                && words.stream()
+                        .allMatch(word -> word.matches("none|and")
+                                || kinds.stream()
+                                        .anyMatch(kind -> kind.toString().equals(word)));
+        return readable ? Optional.of(kinds) : Optional.empty();
+    }
+
+    /** Every second child is plain, and the last is sequential. The deletes fail if the server numbers them differently. */
+    private static void createAndDeleteChildren(Bench bench) throws KeeperException, InterruptedException {
+        String parent = bench.given().value("parent");
+        int created = bench.given().number("created");
+        List<Op> all = new ArrayList<>();
+        for (int number = 0; number < created; number++) {
+            boolean sequential = (created - number) % 2 == 1;
+            String path = parent + (sequential ? "/task-" : "/draft-" + number);
+            all.add(Op.create(
+                    path,
+                    new byte[0],
+                    ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                    sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT));
+            all.add(Op.delete(sequential ? path + Siblings.suffix(number) : path, -1));
+        }
+        bench.zooKeeper().multi(all);
+        bench.zooKeeper()
+                .addWatch(parent, event -> Znodes.recordChange(bench, event), AddWatchMode.PERSISTENT_RECURSIVE);
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws KeeperException, InterruptedException {
+        return Siblings.situation(TreeWalk.see(bench.zooKeeper(), bench.given().value("parent"), bench.clock()));
+    }
+
+    private static List<Event> inspect(Bench bench) throws KeeperException, InterruptedException {
+        List<Event> seen = new ArrayList<>(List.of(
+                TreeWalk.see(bench.zooKeeper(), bench.given().value("parent"), bench.clock()),
+                SessionProbe.alive(bench.cluster(), bench.clock())));
+        // Only after this have all changes up to the snapshot been recorded.
+        WatchQueue.drain(bench.zooKeeper());
+        // Earlier sessions belong to earlier attempts on the same server.
+        long created = PARENT_CZXID.in(bench.history()).orElseThrow();
+        Stored.on(bench.cluster(), NodeId.zk(1)).sessionEnds().stream()
+                .filter(end -> end.zxid().bits() > created)
+                .forEach(end -> seen.add(SESSION_END
+                        .of(Message.hex(end.session()))
+                        .event(bench.clock().instant(), end.zxid().bits())));
+        return seen;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String kept = "parent-was-kept";
+        String four = "four-kinds-at-once";
+        String oneSession = "ephemerals-had-one-session";
+        return List.of(
+                safety(
+                        kept,
+                        "the parent is still the one that the lab created",
+                        TreeChecks.kept("$parent", PARENT_CZXID)),
+                check(
+                                "deleted-numbers-are-not-reused",
+                                "you predicted the number that follows a deleted one",
+                                SuffixChecks::afterDelete)
+                        .after(kept),
+                check(
+                                "plain-znodes-are-counted",
+                                "you predicted the number that follows a plain znode",
+                                SuffixChecks::afterPlain)
+                        .after(kept),
+                check(
+                                four,
+                                "all four kinds were there at the same moment",
+                                e -> KindChecks.of(e).fourKindsAtOnce())
+                        .after(kept),
+                check(
+                                oneSession,
+                                "both ephemeral znodes belonged to one session",
+                                e -> KindChecks.of(e).oneSession())
+                        .after(four),
+                check(
+                                "ephemerals-left-with-their-session",
+                                "the ephemeral znodes left with their session, not before it",
+                                e -> KindChecks.of(e).leftWithTheirSession())
+                        .after(oneSession),
+                check(
+                                "persistent-ones-stayed",
+                                "the persistent znodes are still there",
+                                e -> KindChecks.of(e).persistentOnesStayed())
+                        .after(four),
+                check(
+                                "you-foretold-what-stays",
+                                "you predicted which kinds stay",
+                                e -> KindChecks.of(e).prediction())
+                        .after(four));
+    }
+}

@@ -1,0 +1,143 @@
+package quorumbook.labs.zookeeper.nodekinds;
+
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Subtree;
+
+/**
+ * All children ever created under the parent, in order. A sequential child's number is the count of creations before it.
+ *
+ * @param base how many the lab created and deleted; the last of them was sequential
+ * @param names the children created since
+ */
+record Siblings(String parent, int base, List<String> names) {
+    private static final Note<Long> CREATIONS = Note.number("creations");
+
+    /** A child's ephemeralOwner and czxid; the subject is its name. */
+    private static final Note<List<String>> CHILD = Note.words("child ", " ");
+
+    private static final long CONTAINER = Long.MIN_VALUE;
+
+    enum Kind {
+        PERSISTENT,
+        PERSISTENT_SEQUENTIAL,
+        EPHEMERAL,
+        EPHEMERAL_SEQUENTIAL;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A child at the moment of a prediction. A container has no kind. */
+    record Child(String name, long owner, long czxid, Optional<Kind> kind) {
+        boolean isEphemeral() {
+            return kind.isPresent() && owner != 0;
+        }
+
+        @Override
+        public String toString() {
+            return name + " (" + kind.map(Kind::toString).orElse("another kind") + ")";
+        }
+    }
+
+    /** Ends the check as unknown if the lab's watch missed a creation. */
+    static Siblings of(Evidence evidence) {
+        String parent = evidence.given("parent");
+        int base = evidence.given().number("created");
+        List<String> names = evidence.all(Event.ZnodeChanged.class).stream()
+                .filter(event -> event.change() == Event.Change.CREATED
+                        && event.path().matches(Pattern.quote(parent) + "/[^/]*"))
+                .map(event -> event.path().substring(parent.length() + 1))
+                .toList();
+        if (creations(evidence.tree()) != base + names.size()) {
+            throw stopWith(unknownThen(
+                    "/reset starts again", "the lab's watch missed znodes that were created under {0}", parent));
+        }
+        return new Siblings(parent, base, names);
+    }
+
+    static Map<String, String> situation(Event.TreeSeen seen) {
+        Subtree tree = new Subtree(seen);
+        Map<String, String> situation = new LinkedHashMap<>();
+        CREATIONS.put(situation, creations(tree));
+        tree.children()
+                .forEach(child -> CHILD.of(tree.name(child))
+                        .put(situation, List.of(Long.toString(child.ephemeralOwner()), Long.toString(child.czxid()))));
+        return situation;
+    }
+
+    /** The cversion that clients see counts creations and deletions (DataNode.copyStat). */
+    private static long creations(Subtree tree) {
+        return (tree.find(tree.root()).map(Znode::childrenVersion).orElse(0)
+                        + tree.children().size())
+                / 2;
+    }
+
+    static int creationsAt(Event.Predicted prediction) {
+        return CREATIONS.in(prediction).orElse(-1L).intValue();
+    }
+
+    static boolean wasThere(Event.Predicted prediction, String name) {
+        return CHILD.of(name).in(prediction).isPresent();
+    }
+
+    /** The children at the moment of the prediction. */
+    List<Child> at(Event.Predicted prediction) {
+        List<String> created = names.subList(0, Math.max(0, Math.min(creationsAt(prediction) - base, names.size())));
+        return created.stream()
+                .distinct()
+                .sorted()
+                .flatMap(name -> CHILD
+                        .of(name)
+                        .in(prediction)
+                        .map(stat -> child(
+                                name,
+                                base + created.lastIndexOf(name),
+                                Long.parseLong(stat.get(0)),
+                                Long.parseLong(stat.get(1))))
+                        .stream())
+                .toList();
+    }
+
+    private Child child(String name, int number, long owner, long czxid) {
+        Kind persistent = isSequential(number) ? Kind.PERSISTENT_SEQUENTIAL : Kind.PERSISTENT;
+        Kind ephemeral = isSequential(number) ? Kind.EPHEMERAL_SEQUENTIAL : Kind.EPHEMERAL;
+        return new Child(
+                name,
+                owner,
+                czxid,
+                owner == CONTAINER ? Optional.empty() : Optional.of(owner == 0 ? persistent : ephemeral));
+    }
+
+    /** The name of the child that had {@code number} creations before it. */
+    Optional<String> created(int number) {
+        return number >= base && number < base + names.size()
+                ? Optional.of(names.get(number - base))
+                : Optional.empty();
+    }
+
+    boolean isSequential(int number) {
+        return names.get(number - base).endsWith(suffix(number));
+    }
+
+    boolean isNumberedByHand(int number) {
+        return names.get(number - base).matches(".*\\d{10}") && !isSequential(number);
+    }
+
+    static String suffix(int number) {
+        return "%010d".formatted(number);
+    }
+}

@@ -1,0 +1,69 @@
+package quorumbook.labs.zookeeper.nodekinds;
+
+import java.util.Optional;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Prediction;
+
+/** The predictions of sequence numbers. Each must be locked in at the right point, and be followed by its experiment. */
+final class SuffixChecks {
+    private SuffixChecks() {}
+
+    static Verdict afterDelete(Evidence evidence) {
+        Prediction<Long> prediction = NodeKinds.AFTER_DELETE.answer(evidence);
+        Siblings siblings = Siblings.of(evidence);
+        int last = Siblings.creationsAt(prediction.event()) - 1;
+        Failure failure =
+                failure(prediction, "you answer when the last znode created was sequential and has been deleted");
+        if (last >= siblings.base()) {
+            String name = siblings.created(last).orElseThrow();
+            if (!siblings.isSequential(last)) {
+                return failure.actual("the last one then was {0}, which is not sequential", name);
+            }
+            if (Siblings.wasThere(prediction.event(), name)) {
+                return failure.actual("{0} was still there then", name);
+            }
+        }
+        return compare(prediction, siblings, last + 1);
+    }
+
+    static Verdict afterPlain(Evidence evidence) {
+        Prediction<Long> prediction = NodeKinds.AFTER_PLAIN.answer(evidence);
+        Siblings siblings = Siblings.of(evidence);
+        int last = Siblings.creationsAt(prediction.event()) - 1;
+        Failure failure = failure(prediction, "you answer when the last znode created was a plain one");
+        if (last < siblings.base()) {
+            return failure.actual("nothing had been created since the lab's own last znode, a sequential one");
+        }
+        return siblings.isSequential(last)
+                ? failure.actual(
+                        "the last one then was {0}, a sequential one",
+                        siblings.created(last).orElseThrow())
+                : compare(prediction, siblings, last + 1);
+    }
+
+    private static Verdict compare(Prediction<Long> prediction, Siblings siblings, int next) {
+        Failure failure = failure(prediction, "you create a sequential znode next, after your answer");
+        Optional<String> name = siblings.created(next);
+        if (name.isEmpty()) {
+            return failure.actual("nothing has been created since");
+        }
+        if (siblings.isNumberedByHand(next)) {
+            return failure.actual(
+                    "{0} was numbered by hand: the server would have given out {1}", name.get(), Siblings.suffix(next));
+        }
+        return siblings.isSequential(next)
+                ? prediction.compare(
+                        (long) next, "{0}: {1} znodes had been created under this parent before it", name.get(), next)
+                : failure.actual("{0} was created, which is not sequential", name.get());
+    }
+
+    private static Failure failure(Prediction<Long> prediction, String expected) {
+        return prediction
+                .evidence()
+                .expected(expected)
+                .see("zk ls {0}", prediction.evidence().given("parent"))
+                .at(prediction.event());
+    }
+}

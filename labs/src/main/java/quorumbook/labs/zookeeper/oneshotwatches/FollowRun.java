@@ -1,0 +1,188 @@
+package quorumbook.labs.zookeeper.oneshotwatches;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.skipped;
+import static quorumbook.labs.kit.Verdicts.unknown;
+import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.AFTER_BURST;
+import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.AFTER_GAP;
+import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.AFTER_START;
+import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.MISSED_AT_FIRST;
+import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.READS;
+import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.REQUESTS;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Worker;
+
+/** The last trial, and the checks on it. Reports after the final silence do not count. */
+record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
+
+    /** The state once the program had had time to react to that change; change 0 is the first value. */
+    record Sample(Event.Noted event, int change, String written, Optional<String> reported) {
+        long watches() {
+            return AFTER_BURST.read(event);
+        }
+
+        boolean isNewest() {
+            return reported.equals(Optional.of(written));
+        }
+    }
+
+    static FollowRun of(Evidence evidence) {
+        Evidence trial = evidence.lastTrial();
+        List<String> written = new ArrayList<>();
+        List<Event.Noted> reports = new ArrayList<>();
+        List<Sample> samples = new ArrayList<>();
+        int changes = 0;
+        for (Event event : trial.before(Polling.REQUESTS).history().events()) {
+            if (event instanceof Event.Invoked write) {
+                write.request().value().ifPresent(written::add);
+            } else if (ValueLog.REPORTED.matches(event)) {
+                reports.add((Event.Noted) event);
+            } else if (Stream.of(AFTER_START, AFTER_BURST, AFTER_GAP).anyMatch(note -> note.matches(event))) {
+                changes += AFTER_START.matches(event) ? 0 : 1;
+                samples.add(new Sample(
+                        (Event.Noted) event,
+                        changes,
+                        last(written).orElse("nothing"),
+                        last(reports).map(Event.Noted::value)));
+            }
+        }
+        return new FollowRun(trial, written, reports, samples);
+    }
+
+    private static <T> Optional<T> last(List<T> items) {
+        return items.stream().reduce((earlier, later) -> later);
+    }
+
+    Verdict firstValueIsReported() {
+        Checks.requireCallable(trial, "follow(String path)");
+        Sample first = require(samples.stream().findFirst(), "the lab did not wait for the first value");
+        if (first.change() > 0 || first.isNewest()) {
+            return pass("the first value was reported");
+        }
+        Failure failure = failure(first, "report(\"value\", \"{0}\") for a znode with that value", first.written());
+        return first.reported()
+                .map(value -> failure.actual("you reported {0}", Typos.visible(value)))
+                .or(() -> trial.find(ValueLog.OTHER_REPORT)
+                        .map(what -> failure.actual("you reported \"{0}\" and no \"value\"", what)))
+                .orElseGet(() -> failure.actual("nothing was reported"));
+    }
+
+    Verdict oneWatchIsSet() {
+        for (Sample sample : samples) {
+            if (sample.isNewest() && sample.watches() != 1) {
+                return failure(sample, "one watch on the znode whenever its newest value is reported")
+                        .actual("{0} watches after change {1}", sample.watches(), sample.change());
+            }
+        }
+        // A program that missed a change may still have its first watch.
+        boolean watchedAgain = samples.stream()
+                .anyMatch(sample -> sample.change() > 0
+                        && sample.watches() == 1
+                        && (sample.isNewest() || !AFTER_GAP.matches(sample.event())));
+        return watchedAgain
+                ? pass("one watch after each of {0} changes", samples.size())
+                : incomplete("the value was not changed");
+    }
+
+    Verdict noWriteIsMissed() {
+        if (trial.has(MISSED_AT_FIRST)) {
+            return trial.expected("a report of the value written between your very first read and your next request")
+                    .at(MISSED_AT_FIRST)
+                    .actual("it was not reported within 10 s");
+        }
+        return allNewest(
+                AFTER_GAP,
+                FollowScenario.GAPS,
+                "a report of {0}, which was written between your read and your next request");
+    }
+
+    Verdict newestValueIsReported() {
+        return allNewest(AFTER_BURST, FollowScenario.BURSTS, "a report of {0}, the last value written");
+    }
+
+    private Verdict allNewest(Note<Long> when, int needed, String expected) {
+        List<Sample> taken =
+                samples.stream().filter(sample -> when.matches(sample.event())).toList();
+        for (Sample sample : taken) {
+            if (!sample.isNewest()) {
+                return failure(sample, expected, sample.written())
+                        .actual(
+                                "after change {0} your last report is {1}",
+                                sample.change(), Typos.visible(sample.reported().orElse("")));
+            }
+        }
+        return taken.size() < needed
+                ? incomplete(Message.of("only {0} of {1} changes were made", taken.size(), needed))
+                : pass("the newest value was reported after each of {0} changes", taken.size());
+    }
+
+    Verdict valuesWereRead() {
+        int position = 0;
+        for (Event.Noted report : reports) {
+            int found = written.indexOf(report.value());
+            if (found < 0) {
+                return trial.expected("only values of the znode")
+                        .at(report)
+                        .actual("{0} was never written", Typos.visible(report.value()));
+            }
+            if (found < position) {
+                return trial.expected("values in the order in which they were written")
+                        .at(report)
+                        .actual("{0} was reported after {1}, which is newer", report.value(), written.get(position));
+            }
+            position = found;
+        }
+        if (!trial.has(READS) || reports.size() < 2) {
+            return incomplete("too few values were reported");
+        }
+        return reportsMoreThanItReads()
+                ? trial.expected("you read each value that you report")
+                        .at(READS)
+                        .actual("more values were reported than read")
+                : pass("{0} values, all of them read", reports.size());
+    }
+
+    Verdict doesNotPoll() {
+        require(trial.has(REQUESTS) && trial.has(Polling.REQUESTS), "the program's requests were not counted");
+        return asksTooMuch()
+                ? trial.expected("at most 4 requests for each change, and 10 more")
+                        .at(REQUESTS)
+                        .actual("your program sent more than that")
+                : Polling.isAbsent(trial);
+    }
+
+    private boolean asksTooMuch() {
+        return trial.find(REQUESTS).orElse(0L) > FollowScenario.maxRequests(written.size());
+    }
+
+    private boolean reportsMoreThanItReads() {
+        return reports.size() > trial.find(READS).orElse(Long.MAX_VALUE);
+    }
+
+    private Failure failure(Sample sample, String expected, Object... arguments) {
+        return trial.expected(expected, arguments).at(sample.event()).withCallEnd();
+    }
+
+    private Verdict incomplete(String why) {
+        boolean failsElsewhere = samples.stream().anyMatch(sample -> !sample.isNewest() || sample.watches() != 1)
+                || trial.has(Worker.ENDED)
+                || asksTooMuch()
+                || trial.find(Polling.REQUESTS).orElse(0L) > 0
+                || reportsMoreThanItReads();
+        return failsElsewhere ? skipped("the trial ended early because another check failed") : unknown("{0}", why);
+    }
+}

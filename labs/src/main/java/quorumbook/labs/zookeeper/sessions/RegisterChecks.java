@@ -1,0 +1,184 @@
+package quorumbook.labs.zookeeper.sessions;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.skipped;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+import static quorumbook.labs.kit.Verdicts.unknown;
+import static quorumbook.labs.zookeeper.sessions.RegisterScenario.AFTER_CUT;
+import static quorumbook.labs.zookeeper.sessions.RegisterScenario.AFTER_EXPIRY;
+import static quorumbook.labs.zookeeper.sessions.RegisterScenario.AFTER_START;
+import static quorumbook.labs.zookeeper.sessions.RegisterScenario.QUIET;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.fault.FaultKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.zookeeper.sessions.RegisterScenario.Reconnect;
+
+/** Judges {@code keepRegistered} by what the folder held, and when. */
+record RegisterChecks(Evidence trial, String folder) {
+
+    static RegisterChecks of(Evidence evidence) {
+        Evidence trial = evidence.since(RegisterScenario.FOLDER).before(RegisterScenario.OVER);
+        return new RegisterChecks(trial, require(trial.find(RegisterScenario.FOLDER), "your program was not run"));
+    }
+
+    Verdict oneIsRegistered() {
+        Checks.requireCallable(trial, "keepRegistered(String folder)");
+        List<Znode> seen = require(last(AFTER_START), "the folder was not read");
+        if (seen.size() != 1) {
+            return trial.expected("one znode below {0}", folder)
+                    .at(AFTER_START)
+                    .withCallEnd()
+                    .actual("registered: {0}", names(seen));
+        }
+        // These point at the snapshot and not at the wait before it, which a busy machine would make unknown.
+        if (seen.get(0).ephemeralOwner() == 0) {
+            return trial.expected("an ephemeral znode, which goes with its session")
+                    .at(Event.TreeSeen.class)
+                    .withCallEnd()
+                    .actual("{0} is persistent", names(seen));
+        }
+        // Older histories of format 1 lack the note; their disconnect was shorter.
+        long least = trial.find(RegisterScenario.REQUIRED_TIMEOUT).orElse(4_000L);
+        Failure failure = trial.expected("a session of connectString() with a timeout of at least {0} ms", least)
+                .at(Event.TreeSeen.class);
+        long timeout = trial.find(RegisterScenario.TIMEOUT)
+                .orElseThrow(() -> stopWith(failure.actual("a session that was opened elsewhere")));
+        return timeout < least
+                ? failure.actual("a timeout of {0} ms", timeout)
+                : pass("one ephemeral znode, of a session with a timeout of {0} ms", timeout);
+    }
+
+    Verdict survivesADisconnect() {
+        return afterDisconnect().orElseGet(() -> incomplete("the connection was not cut"));
+    }
+
+    private Optional<Verdict> afterDisconnect() {
+        // Only a program that survived the first disconnect gets the second.
+        Optional<Znode> before = only(snapshots(AFTER_CUT).size() < 2 ? AFTER_START : AFTER_EXPIRY);
+        Optional<List<Znode>> seen = last(AFTER_CUT);
+        if (before.isEmpty() || seen.isEmpty() || !trial.had(FaultKind.CUT_OFF)) {
+            return Optional.empty();
+        }
+        boolean stayed = seen.get().stream()
+                .anyMatch(znode -> znode.czxid() == before.get().czxid());
+        Reconnect reconnect = trial.find(RegisterScenario.RECONNECT).orElse(Reconnect.NOT);
+        if (stayed && reconnect == Reconnect.IN_TIME) {
+            return Optional.of(pass("the client reconnected to its session, and its znode stayed"));
+        }
+        if (reconnect == Reconnect.TOO_LATE) {
+            return Optional.of(
+                    unknown("the client reconnected only when its session had expired: the machine is too busy"));
+        }
+        Failure failure = trial.expected("the same session goes on, and {0} stays", names(List.of(before.get())))
+                .at(AFTER_CUT)
+                .withCallEnd();
+        return Optional.of(
+                stayed
+                        ? failure.actual("no client reconnected to the session")
+                        : failure.actual("the session was given up; registered: {0}", names(seen.get())));
+    }
+
+    Verdict registersAfterExpiry() {
+        if (only(AFTER_START).isEmpty() || last(AFTER_EXPIRY).isEmpty() || !trial.had(FaultKind.SESSION_EXPIRED)) {
+            return incomplete("no session has expired");
+        }
+        List<Znode> seen = last(AFTER_EXPIRY).orElseThrow();
+        int expiries = snapshots(AFTER_EXPIRY).size();
+        Failure failure = trial.expected(
+                "one ephemeral znode of a new session, within {0} s of the end of the old one",
+                RegisterScenario.REGISTER_WITHIN.toSeconds());
+        if (seen.size() != 1) {
+            return failure.at(AFTER_EXPIRY)
+                    .withCallEnd()
+                    .actual("registered after expiry number {0}: {1}", expiries, names(seen));
+        }
+        if (seen.get(0).ephemeralOwner() == 0) {
+            return failure.at(Event.TreeSeen.class).actual("{0} is persistent", names(seen));
+        }
+        if (!trial.has(RegisterScenario.OWN_SESSION)) {
+            return incomplete("the owner of the new session was not recorded");
+        }
+        if (!trial.get(RegisterScenario.OWN_SESSION)) {
+            return failure.at(Event.TreeSeen.class)
+                    .actual("{0} belongs to a session that was opened elsewhere", names(seen));
+        }
+        return expiries < RegisterScenario.EXPIRIES
+                ? incomplete("the new session has not expired")
+                : trial.unlessStarved(QUIET, pass("registered once more, by a new session, each time"));
+    }
+
+    Verdict neverTwoAtOnce() {
+        return twoAtOnce()
+                .orElseGet(() -> last(AFTER_EXPIRY).isEmpty()
+                        ? incomplete("the trial did not finish")
+                        : trial.unlessStarved(QUIET, pass("never more than one znode")));
+    }
+
+    private Optional<Verdict> twoAtOnce() {
+        Set<String> present = new LinkedHashSet<>();
+        for (Event.ZnodeChanged change : trial.all(Event.ZnodeChanged.class)) {
+            if (change.change() == Event.Change.DELETED) {
+                present.remove(change.path());
+            } else if (change.path().startsWith(folder + "/")) {
+                present.add(change.path());
+            }
+            if (present.size() > 1) {
+                return Optional.of(trial.expected("at most one znode at any time")
+                        .at(change)
+                        .actual(
+                                "at the same time: {0}",
+                                present.stream().map(this::name).toList()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What was registered at each snapshot that follows that note. */
+    private List<List<Znode>> snapshots(Note<String> when) {
+        List<List<Znode>> snapshots = new ArrayList<>();
+        boolean wanted = false;
+        for (Event event : trial.history().events()) {
+            wanted |= when.matches(event);
+            if (wanted && event instanceof Event.TreeSeen seen) {
+                snapshots.add(new Subtree(seen).descendants());
+                wanted = false;
+            }
+        }
+        return snapshots;
+    }
+
+    private Optional<List<Znode>> last(Note<String> when) {
+        return snapshots(when).stream().reduce((one, next) -> next);
+    }
+
+    private Optional<Znode> only(Note<String> when) {
+        return last(when).filter(seen -> seen.size() == 1).map(seen -> seen.get(0));
+    }
+
+    private List<String> names(List<Znode> znodes) {
+        return znodes.stream().map(znode -> name(znode.path())).toList();
+    }
+
+    private String name(String path) {
+        return path.substring(folder.length() + 1);
+    }
+
+    private Verdict incomplete(String why) {
+        boolean failsElsewhere = twoAtOnce().isPresent()
+                || afterDisconnect().filter(Verdict.Fail.class::isInstance).isPresent();
+        return failsElsewhere ? skipped("the trial ended early because another check failed") : unknown(why);
+    }
+}

@@ -1,0 +1,73 @@
+package quorumbook.labs.zookeeper.tree;
+
+import java.util.List;
+import quorumbook.labs.Check;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.TreeChecks;
+
+/** Paths, data and children. The root's czxid shows that the learner did not delete everything and build the goal anew. */
+public final class Tree extends Exercise {
+    private static final Note<Long> ROOT_CZXID = Note.number("root-czxid");
+    private static final String OLD = "$root/$old";
+    private static final String STOCK = "$root/$stock";
+    private static final String APPLES = STOCK + "/$apples";
+    private static final String PEARS = STOCK + "/$pears";
+
+    public Tree() {
+        super(named("zookeeper/tree")
+                .given(draw -> draw.word("root", "/shop-")
+                        .word("stock", "stock-")
+                        .word("apples", "apples-")
+                        .word("pears", "pears-")
+                        .word("old", "old-")
+                        .number("applecount", 1000, 4999)
+                        .number("pearcount", 5000, 9999)
+                        .number("crates", 10, 99)
+                        .with("crates", "%s crates"::formatted))
+                .znode("$root", "open", ROOT_CZXID)
+                .znode(OLD + "/2019", "")
+                .znode(OLD + "/2020/january", "")
+                .inspectTree("$root"));
+    }
+
+    /** Counts may be typed as plain numbers, which cannot be replaced by those of another draw. */
+    @Override
+    public boolean isForOneDraw() {
+        return true;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String kept = "root-was-kept";
+        String shape = "tree-has-its-znodes";
+        return List.of(
+                safety(
+                        kept,
+                        "the lab's znode is still the one that the lab created",
+                        TreeChecks.kept("$root", ROOT_CZXID)),
+                check("old-branch-is-gone", "the old branch is gone, with all below it", TreeChecks.absent(OLD))
+                        .after(kept),
+                check(
+                                shape,
+                                "the tree has the znodes of the table and no others",
+                                TreeChecks.exactly(List.of("$root", STOCK, APPLES, PEARS), OLD))
+                        .after(kept),
+                check(
+                                "values-are-exact",
+                                "every znode holds its value, byte for byte",
+                                TreeChecks.values(
+                                        "$root", "open", STOCK, "$crates", APPLES, "$applecount", PEARS, "$pearcount"))
+                        .after(shape),
+                check(
+                                "stock-was-set-later",
+                                "the value of the stock was set after it was created",
+                                TreeChecks.updated(STOCK))
+                        .after(shape),
+                check(
+                                "znodes-are-persistent",
+                                "every znode of the tree stays when its session ends",
+                                TreeChecks.allPersistent())
+                        .after(shape));
+    }
+}

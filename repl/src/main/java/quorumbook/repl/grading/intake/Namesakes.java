@@ -1,0 +1,126 @@
+package quorumbook.repl.grading.intake;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import quorumbook.repl.file.Sha256;
+
+/**
+ * Tells learners of the same name apart. From the first run that meets two of them, each has the name of their class too, as in
+ * {@code ana@monday}, and keeps it when they come alone: if it depended on who else hands in, two people would share a row.
+ *
+ * @param earlier whether an earlier run has judged somebody of that name
+ */
+record Namesakes(Predicate<String> earlier) {
+    /** So many folders around a submission may tell its class: the nearest is often called the same in each. */
+    private static final int FARTHEST = 4;
+
+    /** @param alone those of whom nobody knows whether the folder around them is a class, or the learner's own */
+    List<Intake> toldApart(Map<Path, Intake> opened, Set<Path> alone) {
+        Map<String, Set<Path>> classes = new HashMap<>();
+        opened.forEach((path, intake) -> classes.computeIfAbsent(Names.folded(intake.learner()), any -> new HashSet<>())
+                .add(Objects.requireNonNullElse(path.getParent(), path)));
+        Map<Path, Intake> named = new LinkedHashMap<>();
+        opened.forEach((path, intake) -> {
+            Set<Path> own = Objects.requireNonNull(classes.get(Names.folded(intake.learner())));
+            named.put(path, withClass(path, intake, own, alone.contains(path)));
+        });
+        return spelled(named);
+    }
+
+    private Intake withClass(Path path, Intake intake, Set<Path> classes, boolean isAlone) {
+        String learner = intake.learner();
+        if (classes.size() > 1) {
+            String before =
+                    earlier.test(learner) ? ", and what was judged of " + learner + " before stays as it is" : "";
+            String name = inClass(learner, path, distance(classes));
+            return called(name, intake, path, "since another submission is called " + learner + " too" + before);
+        }
+        return IntStream.iterate(FARTHEST, distance -> distance > 0, distance -> distance - 1)
+                .mapToObj(distance -> inClass(learner, path, distance))
+                .filter(earlier)
+                .findFirst()
+                .map(name -> called(name, intake, path, "as in an earlier run"))
+                .orElseGet(() -> isAlone && !earlier.test(learner)
+                        ? called(inClass(learner, path, 1), intake, path, "since nobody else is in that folder")
+                        : intake);
+    }
+
+    private static String inClass(String learner, Path submission, int distance) {
+        return Names.key(learner + "@" + around(submission.getParent(), distance));
+    }
+
+    /** By how many folders' names these classes differ. */
+    private static int distance(Set<Path> classes) {
+        return IntStream.rangeClosed(1, FARTHEST)
+                .filter(distance -> classes.stream()
+                                .map(each -> Names.folded(around(each, distance)))
+                                .distinct()
+                                .count()
+                        == classes.size())
+                .findFirst()
+                .orElse(1);
+    }
+
+    /** The names of so many folders, that one last: {@code spring-monday}. */
+    private static String around(@Nullable Path folder, int many) {
+        Deque<String> names = new ArrayDeque<>();
+        for (Path each = folder;
+                each != null && each.getFileName() != null && names.size() < many;
+                each = each.getParent()) {
+            names.addFirst(each.getFileName().toString());
+        }
+        return String.join("-", names);
+    }
+
+    private static Intake called(String name, Intake intake, Path path, String why) {
+        return intake.called(
+                name, "Called " + name + " here, " + why + "; this one is " + Names.shown(path.toString()) + ".");
+    }
+
+    /**
+     * Those of one class, whose names differ in letters that no file or table can tell apart. Each is called by a sum of the
+     * name as it was written, and keeps it: a number would depend on who else hands in. No learner can choose a name with that
+     * sign in it.
+     */
+    private List<Intake> spelled(Map<Path, Intake> named) {
+        Map<String, Long> sharing = named.values().stream()
+                .collect(Collectors.groupingBy(each -> Names.folded(each.learner()), Collectors.counting()));
+        Set<String> taken = new HashSet<>(sharing.keySet());
+        List<Intake> apart = new ArrayList<>();
+        named.forEach((path, intake) -> {
+            String shared = intake.learner();
+            String summed =
+                    shared + "~" + Sha256.of(String.valueOf(path.getFileName())).substring(0, 4);
+            if (sharing.getOrDefault(Names.folded(shared), 1L) > 1) {
+                String why = "since another submission is called " + shared + " too";
+                apart.add(called(free(summed, taken), intake, path, why));
+            } else if (earlier.test(summed) && taken.add(Names.folded(summed))) {
+                apart.add(called(summed, intake, path, "as in an earlier run"));
+            } else {
+                apart.add(intake);
+            }
+        });
+        return apart;
+    }
+
+    private static String free(String name, Set<String> taken) {
+        String free = name;
+        for (int number = 2; !taken.add(Names.folded(free)); number++) {
+            free = name + "-" + number;
+        }
+        return free;
+    }
+}

@@ -1,0 +1,39 @@
+package quorumbook.repl.grading.result;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Optional;
+
+/**
+ * What judged.
+ *
+ * @param version of Quorumbook
+ * @param zookeeper version of the ZooKeeper servers
+ * @param kafka version of the brokers with KRaft
+ * @param kafkaOnZooKeeper version of the brokers in ZooKeeper mode
+ * @param runtime what the servers ran as: {@code processes} or {@code containers}
+ * @param sandbox what the learner's code was locked in: {@code container}, or {@code none}
+ * @param java the version of the JVM that judged
+ * @param course the digest of the course that {@code --course} named
+ */
+public record Engine(
+        String version,
+        String zookeeper,
+        String kafka,
+        String kafkaOnZooKeeper,
+        String runtime,
+        String sandbox,
+        String java,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> course) {
+
+    /** For the built-in course. */
+    public Engine(
+            String version,
+            String zookeeper,
+            String kafka,
+            String kafkaOnZooKeeper,
+            String runtime,
+            String sandbox,
+            String java) {
+        this(version, zookeeper, kafka, kafkaOnZooKeeper, runtime, sandbox, java, Optional.empty());
+    }
+}

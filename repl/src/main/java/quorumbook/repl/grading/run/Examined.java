@@ -1,0 +1,39 @@
+package quorumbook.repl.grading.run;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import quorumbook.labs.Report;
+
+/**
+ * What became of one submission.
+ *
+ * @param transcript what the learner would have seen while it ran, its beginning and its end
+ * @param failed the inputs that reported an error, by their number, counted from 1
+ * @param limits what was ended because it was too long or too much, a sentence each that begins with {@code limit:}
+ * @param took from a ready cluster to the verdict
+ * @param spent what that and the time before and after it went into
+ * @param serverLogs what each server has written last since the attempt began, unless it passed, by the server's name
+ */
+public record Examined(
+        Report report,
+        String transcript,
+        SortedMap<Integer, String> failed,
+        List<String> limits,
+        Duration took,
+        Spent spent,
+        Map<String, String> serverLogs) {
+    public Examined {
+        limits = List.copyOf(limits);
+        serverLogs = Map.copyOf(serverLogs);
+    }
+
+    Examined with(String shown) {
+        return new Examined(report, shown, failed, limits, took, spent, serverLogs);
+    }
+
+    Examined with(Spent all) {
+        return new Examined(report, transcript, failed, limits, took, all, serverLogs);
+    }
+}

@@ -1,0 +1,98 @@
+package quorumbook.repl.grading.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.result.AttemptResult;
+
+/**
+ * What the pages show: the verdicts of this run, and those of earlier runs into the same folder. A verdict stays until that
+ * exercise of that learner is judged again, so it may be about something else than what is handed in now. Then a sentence
+ * says so.
+ *
+ * @param results one at most for each learner and exercise
+ */
+public record Marks(List<AttemptResult> results) {
+    /** More of them would fill the screen; the pages have them all. */
+    private static final int MOST_NAMES = 12;
+
+    public Marks {
+        results = List.copyOf(results);
+    }
+
+    /** Those that the pages tell of. */
+    public List<String> exercises() {
+        return results.stream().map(AttemptResult::exercise).distinct().toList();
+    }
+
+    /** Whose later submissions nobody has judged: they came while others were, or belong to an exercise of an earlier run. */
+    public Optional<String> overtaken(List<Intake> now) {
+        Set<List<String>> judged = results.stream()
+                .map(result -> List.of(result.learner(), result.exercise(), result.submitted()))
+                .collect(Collectors.toSet());
+        Map<String, List<String>> later = new TreeMap<>();
+        for (Intake each : now) {
+            each.exercises().forEach((exercise, handed) -> {
+                String sha256 = handed instanceof Handed.Text text ? text.sha256() : "";
+                if (isOpened(handed) && !judged.contains(List.of(each.learner(), exercise, sha256))) {
+                    note(later, exercise, each.learner());
+                }
+            });
+        }
+        return sentence(
+                "Other submissions than those judged are there now: ",
+                later,
+                ". Grade these exercises to judge them too.");
+    }
+
+    /** Whose verdicts stay although the file is gone, or the learner. */
+    public Optional<String> left(List<Intake> now) {
+        Map<String, Set<String>> there = now.stream().collect(Collectors.toMap(Intake::learner, Marks::handedIn));
+        Map<String, List<String>> left = new TreeMap<>();
+        for (AttemptResult each : results) {
+            boolean isThere = there.getOrDefault(each.learner(), Set.of()).contains(each.exercise())
+                    || there.containsKey(each.learner()) && each.submitted().isEmpty();
+            if (!isThere) {
+                note(left, each.exercise(), each.learner());
+            }
+        }
+        return sentence(
+                "Not handed in now, and on the pages as judged earlier: ",
+                left,
+                ". To take one off, delete its folder in receipts.");
+    }
+
+    private static Set<String> handedIn(Intake learner) {
+        return learner.exercises().entrySet().stream()
+                .filter(each -> isOpened(each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Otherwise nobody knows whether the exercise is in it. */
+    private static boolean isOpened(Handed handed) {
+        return !(handed instanceof Handed.Unopened);
+    }
+
+    private static void note(Map<String, List<String>> learners, String exercise, String learner) {
+        learners.computeIfAbsent(exercise, any -> new ArrayList<>()).add(learner);
+    }
+
+    private static Optional<String> sentence(String beginning, Map<String, List<String>> learners, String end) {
+        return learners.isEmpty()
+                ? Optional.empty()
+                : Optional.of(learners.entrySet().stream()
+                        .map(each -> each.getKey() + " of " + names(each.getValue()))
+                        .collect(Collectors.joining("; ", beginning, end)));
+    }
+
+    private static String names(List<String> learners) {
+        return learners.size() <= MOST_NAMES ? String.join(", ", learners) : learners.size() + " learners";
+    }
+}

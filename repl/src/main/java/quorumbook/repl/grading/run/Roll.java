@@ -1,0 +1,93 @@
+package quorumbook.repl.grading.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import quorumbook.labs.Lab;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.command.Submission;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.result.AttemptResult;
+
+/**
+ * All learners times all exercises: what is to be judged, and what cannot be.
+ *
+ * @param unjudged results of their own: nothing was handed in, it was refused, or it could not be read
+ */
+public record Roll(List<Paper> papers, List<AttemptResult> unjudged) {
+    public Roll {
+        papers = List.copyOf(papers);
+        unjudged = List.copyOf(unjudged);
+    }
+
+    /**
+     * @param seed of the whole run: each attempt has one of its own that comes from it, unless the submission answers
+     *     questions about the values of another one
+     */
+    public static Roll of(List<Intake> learners, List<LessonId> exercises, long seed, Book book, Results results) {
+        List<Paper> papers = new ArrayList<>();
+        List<AttemptResult> unjudged = new ArrayList<>();
+        for (Intake learner : learners) {
+            for (LessonId exercise : exercises) {
+                long own = Paper.seed(seed, learner.learner(), exercise.toString());
+                Optional<Handed> handed =
+                        Optional.ofNullable(learner.exercises().get(exercise.toString()));
+                if (handed.isPresent() && handed.get() instanceof Handed.Text text) {
+                    Lab lab = book.lab(exercise).orElseThrow();
+                    long drawn = Submission.draw(lab, text.text()).orElse(own);
+                    papers.add(new Paper(learner.learner(), exercise, text.text(), text.sha256(), drawn));
+                } else {
+                    unjudged.add(results.unjudged(learner.learner(), exercise, own, handed));
+                }
+            }
+        }
+        return new Roll(papers, unjudged);
+    }
+
+    /**
+     * Who handed in answers of one and the same attempt, a sentence each: no two learners are given the same values.
+     *
+     * @param before what was judged earlier, also of learners who are not on this roll
+     */
+    public List<String> shared(List<AttemptResult> before) {
+        Map<String, Set<String>> attempts = attempts(before);
+        attempts.keySet().retainAll(attempts(List.of()).keySet());
+        return shared(attempts);
+    }
+
+    /** The same, also of attempts that nobody on this roll hands in. */
+    public List<String> everShared(List<AttemptResult> before) {
+        return shared(attempts(before));
+    }
+
+    /** The learners of each attempt. */
+    private Map<String, Set<String>> attempts(List<AttemptResult> before) {
+        Map<String, Set<String>> learners = new TreeMap<>();
+        papers.forEach(paper -> learners.computeIfAbsent(
+                        attempt(paper.exercise().toString(), paper.seed()), key -> new TreeSet<>())
+                .add(paper.learner()));
+        before.forEach(
+                result -> learners.computeIfAbsent(attempt(result.exercise(), result.seed()), key -> new TreeSet<>())
+                        .add(result.learner()));
+        return learners;
+    }
+
+    private static List<String> shared(Map<String, Set<String>> attempts) {
+        return attempts.entrySet().stream()
+                .filter(each -> each.getValue().size() > 1)
+                .map(
+                        each -> String.join(", ", each.getValue()) + ": they handed in " + each.getKey()
+                                + ", which is one attempt. All but one may have copied it, if they are no pair and not one person.")
+                .toList();
+    }
+
+    private static String attempt(String exercise, long seed) {
+        return exercise + " of draw " + seed;
+    }
+}

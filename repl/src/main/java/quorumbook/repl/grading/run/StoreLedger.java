@@ -1,0 +1,93 @@
+package quorumbook.repl.grading.run;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.history.History;
+import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.store.Evidence;
+import quorumbook.repl.grading.store.OtherTry;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.store.Task;
+
+/**
+ * Verdicts kept in an output folder, each with what it rests on.
+ *
+ * @param sandbox what the learner's code is locked in
+ * @param timeLimit how long one submission may run
+ */
+public record StoreLedger(Store store, Book book, String sandbox, Duration timeLimit) implements Grading.Ledger {
+    private static final String IN_DOUBT =
+            "Something was judged earlier, and its receipt was changed since, so nobody can tell what it came to. "
+                    + "Grade what was handed in then once more, or delete the receipt's folder.";
+
+    /** Trouble of ours is not finished: an engine that was down may be up again. A judge's unknown stands. */
+    @Override
+    public Optional<AttemptResult> finished(Paper paper) {
+        Task task = new Task(
+                paper.learner(),
+                paper.exercise().toString(),
+                paper.sha256(),
+                paper.seed(),
+                sandbox,
+                Optional.of(timeLimit));
+        return store.finished(task)
+                .filter(result -> result.engine().course().equals(book.course().map(CourseFolder::digest)))
+                .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE);
+    }
+
+    @Override
+    public void keep(Paper paper, Tried tried) throws IOException {
+        store.keep(
+                tried.result(),
+                new Evidence(
+                        shape(paper),
+                        Optional.of(paper.text()),
+                        Optional.of(timeLimit),
+                        history(tried),
+                        serverLogs(tried),
+                        tried.other().map(other -> new OtherTry(other.result(), history(other), serverLogs(other)))));
+    }
+
+    private static Optional<History> history(Tried tried) {
+        return tried.seen().map(seen -> seen.report().history());
+    }
+
+    private static Map<String, String> serverLogs(Tried tried) {
+        return tried.seen().map(Examined::serverLogs).orElse(Map.of());
+    }
+
+    /**
+     * What nobody judged is kept too, once. Who hands in nothing, or a zip that is cut off, loses nothing, though: what they
+     * handed in earlier counts, for a class may hand in one exercise after the other, each time in a new folder. Returns what
+     * counts, as it is kept.
+     */
+    public AttemptResult keepUnjudged(AttemptResult result) throws IOException {
+        boolean isNothing =
+                result.trouble().filter(why -> why.startsWith(Results.NOTHING)).isPresent();
+        Optional<AttemptResult> earlier =
+                isNothing ? store.judged(result.learner(), result.exercise()) : Optional.empty();
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        return keepOnce(
+                isNothing && store.isInDoubt(result.learner(), result.exercise()) ? result.troubled(IN_DOUBT) : result);
+    }
+
+    private AttemptResult keepOnce(AttemptResult result) throws IOException {
+        Optional<AttemptResult> known = store.finished(Task.of(result, Optional.empty()))
+                .filter(before -> before.trouble().equals(result.trouble()));
+        if (known.isEmpty()) {
+            store.keep(result, Evidence.none(""));
+        }
+        return known.orElse(result);
+    }
+
+    private String shape(Paper paper) {
+        return book.lab(paper.exercise()).orElseThrow().cluster().describe();
+    }
+}

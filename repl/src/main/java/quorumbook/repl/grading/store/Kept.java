@@ -1,0 +1,12 @@
+package quorumbook.repl.grading.store;
+
+import java.util.Comparator;
+
+/** An attempt whose receipt is whole. */
+record Kept(Index.Line line, Task task) {
+    static final Comparator<Kept> BY_TIME = Comparator.comparing(Kept::line, Index.Line.BY_TIME);
+
+    Kept(Index.Line line, Receipt receipt) {
+        this(line, Task.of(receipt.result(), receipt.timeLimit()));
+    }
+}

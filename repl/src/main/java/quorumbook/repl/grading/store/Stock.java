@@ -1,0 +1,122 @@
+package quorumbook.repl.grading.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What earlier runs have left in the folder: found out when it is opened, and the index made to agree with it. */
+final class Stock {
+    private final Path out;
+    private final Index index;
+    /** Whole attempts, in the order in which runs came to them. */
+    private final List<Kept> kept = new ArrayList<>();
+    /** Attempts whose receipts were changed since. */
+    private final List<Index.Line> inDoubt = new ArrayList<>();
+
+    private final List<String> remarks = new ArrayList<>();
+
+    private Stock(Path out, Index index) {
+        this.out = out;
+        this.index = index;
+    }
+
+    static Stock of(Path out, Index index) throws IOException {
+        Stock stock = new Stock(out, index);
+        stock.take();
+        return stock;
+    }
+
+    List<Kept> kept() {
+        return kept;
+    }
+
+    List<Index.Line> inDoubt() {
+        return inDoubt;
+    }
+
+    List<String> remarks() {
+        return remarks;
+    }
+
+    private void take() throws IOException {
+        remarks.addAll(index.remarks());
+        forgetWhatWasTakenOut();
+        index.lines().forEach(this::recheck);
+        Set<String> indexed = index.lines().stream().map(Index.Line::receipt).collect(Collectors.toSet());
+        List<Kept> strays = new ArrayList<>();
+        for (String place : places()) {
+            if (!indexed.contains(place)) {
+                stray(place).ifPresent(strays::add);
+            }
+        }
+        strays.sort(Kept.BY_TIME);
+        for (Kept stray : strays) {
+            index.append(stray.line());
+            kept.add(stray);
+        }
+        if (!strays.isEmpty()) {
+            remarks.add(strays.size() + " whole receipts in " + out + " were not in its index; they are now.");
+        }
+    }
+
+    /** Whoever takes folders out of the receipts takes their verdicts off the pages, and is told so once. */
+    private void forgetWhatWasTakenOut() throws IOException {
+        List<Index.Line> gone = index.lines().stream()
+                .filter(line -> Files.notExists(out.resolve(line.receipt())))
+                .toList();
+        if (!gone.isEmpty()) {
+            index.drop(gone);
+            Set<String> words = new TreeSet<>();
+            gone.forEach(line -> words.add(line.exercise() + " of " + line.learner()));
+            remarks.add("No longer in " + Store.receipts(out) + ", and not counted: " + String.join(", ", words) + ".");
+        }
+    }
+
+    private void recheck(Index.Line line) {
+        try {
+            Receipt receipt = Receipt.read(out.resolve(line.receipt()));
+            if (!Index.Line.of(receipt).equals(line)) {
+                throw new StoreException("The receipt in " + receipt.folder()
+                        + " is not the one that the index speaks of; it does not count.");
+            }
+            kept.add(new Kept(line, receipt));
+        } catch (IOException e) {
+            remarks.add(e.getMessage());
+            inDoubt.add(line);
+        }
+    }
+
+    /** What a run left that died between keeping a receipt and noting it, or an index that was lost. */
+    private Optional<Kept> stray(String place) throws IOException {
+        try {
+            Receipt receipt = Receipt.read(out.resolve(place));
+            Index.Line line = Index.Line.of(receipt);
+            if (!line.receipt().equals(place)) {
+                throw new StoreException(
+                        "The receipt in " + receipt.folder() + " belongs elsewhere; it does not count.");
+            }
+            return Optional.of(new Kept(line, receipt));
+        } catch (StoreException e) {
+            remarks.add(e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private List<String> places() throws IOException {
+        int attempts = 4; // learner, track, name, attempt
+        try (Stream<Path> all = Files.walk(Store.receipts(out), attempts)) {
+            return all.filter(each -> Store.receipts(out).relativize(each).getNameCount() == attempts)
+                    .filter(Files::isDirectory)
+                    .map(each -> out.relativize(each).toString().replace('\\', '/'))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

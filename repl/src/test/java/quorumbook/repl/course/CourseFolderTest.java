@@ -1,0 +1,124 @@
+package quorumbook.repl.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.desk.Places;
+
+class CourseFolderTest {
+    private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
+    private static final String OPENING = "shop/opening/Opening.java";
+
+    @TempDir
+    Path folder;
+
+    private Path course() {
+        return folder.resolve("my course");
+    }
+
+    @BeforeEach
+    void writeTheTemplate() throws IOException {
+        CourseTemplate.write(course());
+    }
+
+    private Book open() {
+        return Book.of(new Places(HOME, folder.resolve("data"), folder.resolve("state")), Optional.of(course()));
+    }
+
+    private String digest() {
+        return open().course().orElseThrow().digest();
+    }
+
+    private void replace(String file, String before, String after) throws IOException {
+        String text = Files.readString(course().resolve(file));
+        assertThat(text).contains(before);
+        Files.writeString(course().resolve(file), text.replace(before, after));
+    }
+
+    @Test
+    void joinsItsOwnLessonsWithBuiltInOnes() {
+        Book book = open();
+
+        assertThat(book.syllabus().lessons()).extracting(book::title).startsWith("Welcome", "Open the shop");
+        assertThat(book.syllabus().lessons())
+                .filteredOn(id -> book.lab(id).isPresent())
+                .extracting(LessonId::toString)
+                .containsExactly("shop/opening", "zookeeper/node-kinds", "shop/tickets");
+        assertThat(book.lesson(LessonId.of("shop/welcome")).cluster()).contains(new Lesson.Servers(false, 1));
+        assertThat(book.starter(LessonId.of("shop/tickets")).orElseThrow()).contains("takeTicket");
+        assertThat(book.answer(LessonId.of("shop/opening"))).isPresent();
+        assertThat(book.answer(LessonId.of("zookeeper/node-kinds"))).isPresent();
+    }
+
+    @Test
+    void canTurnAnswersOff() throws IOException {
+        replace("syllabus.yaml", "answers: true", "answers: off");
+
+        assertThat(open().answer(LessonId.of("zookeeper/node-kinds"))).isEmpty();
+    }
+
+    @Test
+    void compilesOnceAndChangesItsDigestOnlyWithWhatDecidesVerdicts() throws IOException {
+        String first = digest();
+        replace("shop/opening.md", "sign", "notice");
+        replace(OPENING, "\n", "\r\n");
+        assertThat(digest()).isEqualTo(first);
+        try (Stream<Path> cached = Files.list(folder.resolve("state/courses"))) {
+            assertThat(cached).hasSize(1);
+        }
+
+        replace(OPENING, "\"open\"", "\"ajar\"");
+        assertThat(digest()).isNotEqualTo(first);
+    }
+
+    @Test
+    void compilesNothingOutsideItsTracks() throws IOException {
+        Files.writeString(
+                Files.createDirectories(course().resolve("submissions/ana")).resolve("Broken.java"), "no Java");
+
+        assertThat(open().course().orElseThrow().sources()).hasSize(2);
+        assertThat(CourseFolder.overlaps(course(), course().resolve("submissions")))
+                .isFalse();
+        assertThat(CourseFolder.overlaps(course(), course().resolve("shop"))).isTrue();
+        assertThat(CourseFolder.overlaps(course(), folder)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "syllabus.yaml | - opening | - opning | syllabus.yaml:10: there is no lesson shop/opning",
+                "syllabus.yaml | zookeeper/node-kinds | zookeeper/node-kind | such as zookeeper/node-kinds",
+                "syllabus.yaml | answers: | answer: | syllabus.yaml:2: unknown key 'answer'",
+                "syllabus.yaml | A shop | A: shop | syllabus.yaml:7: this is not valid YAML",
+                "shop/welcome.md | cluster: zookeeper | cluster: redis | welcome.md:3: 'redis' is no cluster",
+                "shop/welcome.md | cluster: zookeeper | `` | welcome.md:7: this block needs servers",
+                "shop/opening.md | check shop-is-open | check is-open | opening.md:14: the exercise has no check 'is-open'",
+                "shop/opening.md | ${apples} | ${pears} | opening.md:12: the exercise gives no value 'pears'",
+                "shop/opening/Opening.java | .znode( | .node( | Opening.java:13: error: cannot find symbol",
+                "shop/opening/Opening.java | shop/opening | Shop | Opening.java:11: the exercise cannot be created",
+                "shop/opening/Opening.java | shop/opening | zookeeper/tree | Opening.java:11: zookeeper/tree is the id of a built-in",
+                "shop/opening/Opening.java | shop/opening | shop/opens | Opening.java:11: the exercise is named shop/opens",
+                "shop/opening/Opening.java | apples-are-stocked | shop-is-open | two checks have the id 'shop-is-open'",
+                "shop/opening/Opening.java | public Opening() | Opening() | Make the class public"
+            })
+    void namesTheFileAndLineOfAMistake(String file, String before, String after, String message) throws IOException {
+        replace(file, before, after);
+
+        assertThatThrownBy(this::open).isInstanceOf(CourseException.class).hasMessageContaining(message);
+    }
+}

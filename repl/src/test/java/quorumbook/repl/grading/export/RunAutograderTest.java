@@ -1,0 +1,195 @@
+package quorumbook.repl.grading.export;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.grading.format.Case;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Gradescope's machine is a Linux; so is where its script is tried. */
+@EnabledOnOs(OS.LINUX)
+class RunAutograderTest {
+    @TempDir
+    private Path root = Path.of("");
+
+    private Pretended grader = new Pretended(Path.of(""));
+
+    @BeforeEach
+    void layOut() throws IOException {
+        Kit.GRADESCOPE.write(root.resolve("source"));
+        grader = Pretended.in(root, root.resolve("source").resolve("quorumbook"));
+        Files.createDirectory(root.resolve("submission"));
+    }
+
+    @Test
+    void handsInWhatTheFormatWrote() throws Exception {
+        course("zookeeper/tree zookeeper/lock", 60);
+        grader.handOut("gradescope", Case.PASS);
+
+        assertThat(run()).isEqualTo("exit 0");
+
+        assertThat(results().path("score").asDouble()).isEqualTo(10);
+        assertThat(grader.calls().get(0)).contains("--exercise zookeeper/tree --out", "--format gradescope", "--trust");
+        assertThat(grader.calls().get(1)).contains("--exercise zookeeper/tree,zookeeper/lock ");
+    }
+
+    @Test
+    void takesOnlyDeclaredFilesWhereverTheyLie() throws Exception {
+        course("zookeeper/tree zookeeper/lock zookeeper/sessions", 60);
+        Files.createDirectory(root.resolve("submission").resolve("zookeeper"));
+        Files.writeString(root.resolve("submission").resolve("zookeeper").resolve("tree.jsh"), "zk ls /");
+        Files.writeString(root.resolve("submission").resolve("lock.jsh"), "zk ls /");
+        Files.writeString(root.resolve("submission").resolve("evil.jsh"), "");
+        Files.createSymbolicLink(
+                root.resolve("submission").resolve("sessions.jsh"), Files.writeString(root.resolve("secret"), ""));
+        grader.handOut("gradescope", Case.PASS);
+
+        run();
+
+        assertThat(grader.calls().subList(1, 3)).containsExactly("zookeeper/lock.jsh", "zookeeper/tree.jsh");
+    }
+
+    @Test
+    void takesAFileInUpperOrLowerCaseAsTheGraderDoes() throws Exception {
+        course("zookeeper/tree zookeeper/node-kinds", 60);
+        Files.writeString(root.resolve("submission").resolve("Tree.JSH"), "zk ls /");
+        Path track = Files.createDirectories(root.resolve("submission/my work/ZooKeeper"));
+        Files.writeString(track.resolve("Node-Kinds.jsh"), "zk ls /");
+        grader.handOut("gradescope", Case.PASS);
+
+        run();
+
+        assertThat(grader.calls()).contains("zookeeper/tree.jsh", "zookeeper/node-kinds.jsh");
+    }
+
+    @Test
+    void takesWhatLiesInTheFolderThatSubmitWrites() throws Exception {
+        course("zookeeper/tree", 60);
+        Path track = Files.createDirectories(root.resolve("submission/submission/zookeeper"));
+        Files.writeString(track.resolve("tree.jsh"), "zk ls /");
+        grader.handOut("gradescope", Case.PASS);
+
+        run();
+
+        assertThat(grader.calls()).contains("zookeeper/tree.jsh");
+    }
+
+    @Test
+    void unknownIsSaidToStaff() throws Exception {
+        course("zookeeper/tree zookeeper/odd", 60);
+        grader.handOut("gradescope", Case.UNKNOWN);
+
+        assertThat(run()).startsWith("UNKNOWN: some checks could not be judged").endsWith("exit 0");
+    }
+
+    @Test
+    void theDeadlineKeepsWhatThereWasAndSaysSo() throws Exception {
+        course("zookeeper/tree zookeeper/slow", 2);
+        grader.handOut("gradescope", Case.PASS);
+
+        assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 2 s");
+
+        assertThat(results().path("score").asDouble()).isEqualTo(10);
+        assertThat(results().path("output").asString()).startsWith("Not everything could be judged. That is not your");
+    }
+
+    @Test
+    void theDeadlineBeforeAnythingWasJudgedLeavesAFileAllTheSame() throws Exception {
+        course("zookeeper/slow zookeeper/tree", 1);
+        grader.handOut("gradescope", Case.PASS);
+
+        run();
+
+        assertThat(results().path("output").asString()).startsWith("This run could not be completed.");
+        assertThat(results().path("tests").path(0).has("score")).isFalse();
+    }
+
+    @Test
+    void whatTheLastSubmissionScoredStandsIfNothingCanBeJudged() throws Exception {
+        course("zookeeper/broken kafka/acks", 60);
+        lastSubmission();
+
+        run();
+
+        assertThat(results().path("score").asDouble()).isEqualTo(12);
+        assertThat(results().path("tests").valueStream())
+                .extracting(test -> test.path("name").asString())
+                .containsExactly("the submission was judged", "zookeeper/broken: it holds", "kafka/acks: it holds");
+    }
+
+    @Test
+    void whatTheDeadlineCutsOffHasTheScoreOfTheLastSubmission() throws Exception {
+        course("zookeeper/tree kafka/acks zookeeper/slow", 2);
+        lastSubmission();
+        grader.handOut("gradescope", Case.PASS);
+
+        assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 2 s");
+
+        assertThat(results().path("score").asDouble()).isEqualTo(11);
+        assertThat(results().path("output").asString()).startsWith("Not everything could be judged.");
+    }
+
+    /** With an exercise that is no longer asked for. */
+    private void lastSubmission() throws Exception {
+        assumeThat(grader.run(Map.of(), "sh", "-c", "command -v jq"))
+                .as("jq is installed, as setup.sh does it on Gradescope")
+                .endsWith("exit 0");
+        Files.writeString(root.resolve("submission_metadata.json"), """
+                {"previous_submissions": [{"results": {"tests": [
+                  {"name": "zookeeper/broken: it holds", "score": 4.5, "max_score": 10},
+                  {"name": "zookeeper/slow: it holds", "score": 1, "max_score": 10},
+                  {"name": "zookeeper/gone: it holds", "score": 10, "max_score": 10},
+                  {"name": "kafka/acks: it holds", "score": 7.5, "max_score": 10},
+                  {"name": "the submission was judged"}]}}]}
+                """);
+    }
+
+    @Test
+    void aGraderThatWritesNothingIsTrouble() throws Exception {
+        course("zookeeper/tree", 60);
+
+        assertThat(run()).contains("UNKNOWN: not everything was judged: no results of zookeeper/tree");
+        assertThat(results().path("output").asString()).startsWith("This run could not be completed.");
+    }
+
+    @Test
+    void troubleWithOneExerciseLeavesTheOthers() throws Exception {
+        course("zookeeper/tree zookeeper/broken zookeeper/lock", 60);
+        grader.handOut("gradescope", Case.PASS);
+
+        assertThat(run())
+                .contains("trouble with zookeeper/broken (exit code 4)")
+                .endsWith("exit 0");
+
+        assertThat(results().path("output").asString()).startsWith("Not everything could be judged");
+        assertThat(grader.calls()).last().asString().contains("--exercise zookeeper/tree,zookeeper/lock ");
+    }
+
+    private String run() throws IOException, InterruptedException {
+        return grader.run(
+                Map.of("AUTOGRADER", root.toString()),
+                "sh",
+                root.resolve("source").resolve("run_autograder").toString());
+    }
+
+    private void course(String exercises, int deadline) throws IOException {
+        Files.writeString(
+                root.resolve("source").resolve("course.conf.sh"),
+                "exercises='" + exercises + "'\ndeadline=" + deadline + "\noptions=--trust\n");
+    }
+
+    private JsonNode results() throws IOException {
+        return new JsonMapper()
+                .readTree(Files.readString(root.resolve("results").resolve("results.json")));
+    }
+}

@@ -1,0 +1,522 @@
+package quorumbook.repl.grading.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class IntakeTest {
+    private static final String TREE = "zookeeper/tree";
+    private static final String ACKS = "kafka/acks";
+    private static final List<String> BOTH = List.of(TREE, ACKS);
+
+    @TempDir
+    private Path temp;
+
+    private Path folder;
+
+    @BeforeEach
+    void make() throws IOException {
+        folder = Files.createDirectory(temp.resolve("alice"));
+    }
+
+    @Test
+    void takesWhatIsAtAnExercisesPathAndNothingElse() throws IOException {
+        write("zookeeper/tree.jsh", "zk create /app v1\n");
+        write("zookeeper/notes.txt", "to do");
+        write("README.md", "# mine");
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(intake.learner()).isEqualTo("alice");
+        assertThat(intake.exercises()).containsOnlyKeys(TREE);
+        assertThat(intake.exercises().get(TREE))
+                .isEqualTo(new Handed.Text(
+                        "zk create /app v1\n", "fc276281fc5c7fdccbf4b9f6ae7b529d7aa09d259c37c4fbd7de477d81784de1"));
+        assertThat(intake.remarks()).isEmpty();
+    }
+
+    @Test
+    void takesJavaAsItIsPastedAtThePrompt() throws IOException {
+        write("kafka/acks.java", "int one = 1;\n");
+
+        assertThat(text(opened(folder, BOTH), ACKS)).isEqualTo("int one = 1;\n");
+    }
+
+    @Test
+    void keepsTheOrderInWhichExercisesWereAskedFor() throws IOException {
+        write("kafka/acks.jsh", "1");
+        write("zookeeper/tree.jsh", "1");
+
+        assertThat(opened(folder, BOTH).exercises().keySet()).containsExactly(TREE, ACKS);
+        assertThat(opened(folder, List.of(ACKS, TREE)).exercises().keySet()).containsExactly(ACKS, TREE);
+    }
+
+    @Test
+    void doesNotChooseBetweenTwoFilesOfOneExercise() throws IOException {
+        write("zookeeper/tree.jsh", "1");
+        write("zookeeper/tree.java", "2");
+
+        assertThat(refusal(opened(folder, BOTH), TREE))
+                .isEqualTo("There is more than one: zookeeper/tree.java and zookeeper/tree.jsh. Hand in one of them.");
+    }
+
+    @Test
+    void takesUpperAndLowerCaseForTheSameAsOtherSystemsDo() throws IOException {
+        write("ZooKeeper/Tree.JSH", "1");
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+
+        write("zookeeper/tree.jsh", "2");
+        assumeThat(Files.isSameFile(folder.resolve("ZooKeeper"), folder.resolve("zookeeper")))
+                .isFalse();
+        assertThat(refusal(opened(folder, BOTH), TREE)).contains("more than one");
+    }
+
+    @Test
+    void opensACheckoutWithoutLookingAtItsHistory() throws IOException {
+        write(".git/HEAD", "ref: refs/heads/main\n");
+        write("zookeeper/tree.jsh", "1");
+
+        assertThat(opened(folder, BOTH).exercises()).containsOnlyKeys(TREE);
+    }
+
+    @Test
+    void looksThroughASingleFolderAroundTheTracks() throws IOException {
+        write("homework-main/answers/zookeeper/tree.jsh", "1");
+        write(".DS_Store", "");
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+    }
+
+    @Test
+    void findsWhatSubmitHasWrittenBesideOtherThings() throws IOException {
+        write("README.md", "# mine");
+        write("docs/zookeeper/tree.jsh", "not this");
+        write("submission/zookeeper/tree.jsh", "1");
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+    }
+
+    @Test
+    void takesFromWhatSubmitHasWrittenWhatIsNotBesideIt() throws IOException {
+        write("zookeeper/tree.jsh", "1");
+        write("submission/kafka/acks.jsh", "2");
+
+        for (List<String> asked : List.of(BOTH, List.of(TREE), List.of(ACKS))) {
+            Intake intake = opened(folder, asked);
+            assertThat(intake.exercises().keySet()).containsExactlyElementsOf(asked);
+            assertThat(intake.remarks()).isEmpty();
+        }
+
+        write("submission/zookeeper/tree.jsh", "other");
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+        assertThat(opened(folder, BOTH).remarks())
+                .containsExactly("There are two of zookeeper/tree. The one in the folder submission is not taken.");
+    }
+
+    @Test
+    void opensTheOnlyZipAlsoBesideANote() throws IOException {
+        write("notes.txt", "late, sorry");
+        Zips.zip().with("zookeeper/tree.jsh", "1").at(folder.resolve("homework.zip"));
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+    }
+
+    @Test
+    void saysThatAZipBesideATrackIsNotOpened() throws IOException {
+        write("zookeeper/tree.jsh", "1");
+        Zips.zip().with("kafka/acks.jsh", "2").at(folder.resolve("submission.zip"));
+
+        assertThat(opened(folder, BOTH).remarks())
+                .containsExactly(
+                        "submission.zip is not looked into, since a track lies beside it.",
+                        "kafka/acks.jsh in submission.zip is not taken for kafka/acks.");
+    }
+
+    @Test
+    void opensTheZipThatIsAllThereIsInAFolder() throws IOException {
+        Zips.zip().with("zookeeper/tree.jsh", "1").at(folder.resolve("Homework.ZIP"));
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+    }
+
+    @Test
+    void saysWhatLiesNearWhereTheFileShouldBe() throws IOException {
+        write("zookeeper/tree.jsh.txt", "1");
+        write("acks (1).jsh", "1");
+        write("zookeeper/trees-of-mine.jsh", "1");
+
+        Intake intake = opened(folder, BOTH);
+
+        String tree = "There is no zookeeper/tree.jsh; there is zookeeper/tree.jsh.txt, which is not taken for it. "
+                + "Give it that name and place if it is meant.";
+        String acks = "There is no kafka/acks.jsh; there is acks (1).jsh, which is not taken for it. "
+                + "Give it that name and place if it is meant.";
+        assertThat(intake.exercises()).containsEntry(TREE, new Handed.Unopened(tree));
+        assertThat(intake.exercises()).containsEntry(ACKS, new Handed.Unopened(acks));
+        assertThat(intake.remarks()).containsExactly(tree, acks);
+    }
+
+    @Test
+    void findsTheOneThingThatHasTracksBesideOthers() throws IOException {
+        write("notes.txt", "late, sorry");
+        write("screenshots/one.png", "");
+        write("homework/zookeeper/tree.jsh", "1");
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+
+        Path zipped = temp.resolve("bob");
+        Files.createDirectories(zipped.resolve("screenshots"));
+        Zips.zip()
+                .with("notes.txt", "")
+                .with("homework/zookeeper/tree.jsh", "2")
+                .at(zipped.resolve("homework.zip"));
+        assertThat(text(opened(zipped, BOTH), TREE)).isEqualTo("2");
+    }
+
+    @Test
+    void takesEachExerciseFromTheOnlyPlaceThatHasIt() throws IOException {
+        write("week1/zookeeper/tree.jsh", "1");
+        write("week2/kafka/acks.jsh", "2");
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+        assertThat(text(opened(folder, BOTH), ACKS)).isEqualTo("2");
+
+        write("week2/zookeeper/tree.jsh", "1");
+        assertThat(text(opened(folder, BOTH), TREE)).as("the same in both").isEqualTo("1");
+    }
+
+    @Test
+    void doesNotChooseBetweenAnOlderAnswerAndANewerOne() throws IOException {
+        Zips.zip().with("zookeeper/tree.jsh", "old").at(folder.resolve("submission.zip"));
+        Zips.zip()
+                .with("zookeeper/tree.jsh", "new")
+                .with("kafka/acks.jsh", "1")
+                .at(folder.resolve("submission (1).zip"));
+
+        Intake intake = opened(folder, BOTH);
+
+        String why =
+                "There is more than one zookeeper/tree: in submission (1).zip and in submission.zip. Hand in one of "
+                        + "them.";
+        assertThat(intake.exercises()).containsEntry(TREE, new Handed.Unopened(why));
+        assertThat(text(intake, ACKS)).isEqualTo("1");
+        assertThat(intake.remarks()).hasSize(2).contains(why);
+    }
+
+    @Test
+    void whatLiesBesideThePlaceOfTheAnswersIsNamed() throws IOException {
+        Zips.zip().with("zookeeper/tree.jsh", "old").at(folder.resolve("submission.zip"));
+        write("acks.jsh", "1");
+        write("tree.jsh", "new");
+
+        Intake intake = opened(folder, BOTH);
+
+        String acks = "acks.jsh is not taken: the place of an answer is kafka/acks.jsh, in the folder of its track.";
+        assertThat(intake.exercises()).containsEntry(ACKS, new Handed.Unopened(acks));
+        assertThat(text(intake, TREE)).isEqualTo("old");
+        assertThat(intake.remarks())
+                .containsExactlyInAnyOrder(acks, acks.replace("acks", "tree").replace("kafka", "zookeeper"));
+    }
+
+    @Test
+    void aPlaceThatCannotBeOpenedDoesNotSpoilTheOthers() throws IOException {
+        Zips.zip().with("zookeeper/tree.jsh", "1").at(folder.resolve("week1.zip"));
+        Files.writeString(folder.resolve("week2.zip"), "PK\3\4 and then nothing");
+        Files.writeString(folder.resolve("week3.rar"), "Rar!");
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(text(intake, TREE)).isEqualTo("1");
+        assertThat(intake.exercises().get(ACKS))
+                .isInstanceOfSatisfying(
+                        Handed.Unopened.class,
+                        why -> assertThat(why.why()).startsWith("week2.zip: The zip cannot be read"));
+        assertThat(intake.remarks()).contains("week3.rar is not opened: hand in a folder or a zip.");
+    }
+
+    @Test
+    void anAnswerThatLiesWhereNobodyLooksIsNamed() throws IOException {
+        write("week1/zookeeper/tree.jsh", "1");
+        write("week2/acks.jsh", "2");
+        assertThat(opened(folder, BOTH).remarks()).containsExactly("week2/acks.jsh is not taken for kafka/acks.");
+
+        Files.delete(folder.resolve("week2/acks.jsh"));
+        Zips.zip().with("acks.jsh", "2").at(folder.resolve("week2/all.zip"));
+        assertThat(opened(folder, BOTH).remarks())
+                .containsExactly("acks.jsh in week2/all.zip is not taken for kafka/acks.");
+    }
+
+    @Test
+    void anOlderAnswerIsNotJudgedWhereTheNewerOneIsRefused() throws IOException {
+        Zips.zip().with("zookeeper/tree.jsh", "old").at(folder.resolve("submission.zip"));
+        Zips.zip()
+                .with("zookeeper/tree.jsh", "new")
+                .with("zookeeper/tree.java", "new")
+                .at(folder.resolve("submission (1).zip"));
+
+        assertThat(opened(folder, BOTH).exercises().get(TREE)).isInstanceOf(Handed.Unopened.class);
+    }
+
+    @Test
+    void theTaskMayBeCalledLikeItsAnswer() throws IOException {
+        write("homework/zookeeper/tree.md", "# the task");
+        write("homework/README.md", "");
+        write("homework/submission/zookeeper/tree.jsh", "1");
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+    }
+
+    @Test
+    void placesWithoutEndAreRefused() throws IOException {
+        for (int place = 0; place < 31; place++) {
+            write("p" + place + "/zookeeper/tree.jsh", "" + place);
+        }
+
+        assertThat(opened(folder, BOTH).exercises().get(TREE))
+                .isInstanceOfSatisfying(
+                        Handed.Unopened.class,
+                        why -> assertThat(why.why())
+                                .startsWith("There are answers in 31 places in it, such as p0 and p1."));
+    }
+
+    @Test
+    void aTrackWithoutAnswersHidesNone() throws IOException {
+        write("kafka/docker-compose.yml", "");
+        write("homework/kafka/acks.jsh", "1");
+        assertThat(text(opened(folder, BOTH), ACKS)).isEqualTo("1");
+    }
+
+    /** Windows' "Extract all" puts a folder around each. */
+    @Test
+    void findsTracksInFoldersOfTheirNames() throws IOException {
+        write("kafka/kafka/acks.jsh", "1");
+        write("zookeeper/zookeeper/tree.jsh", "2");
+        assertThat(text(opened(folder, BOTH), ACKS)).isEqualTo("1");
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("2");
+    }
+
+    @Test
+    void saysThatAZipBesideWhatSubmitHasWrittenIsNotOpened() throws IOException {
+        write("submission/zookeeper/tree.jsh", "1");
+        Zips.zip().with("zookeeper/tree.jsh", "2").at(folder.resolve("submission.zip"));
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(text(intake, TREE)).isEqualTo("1");
+        assertThat(intake.remarks())
+                .containsExactly("submission.zip is not looked into, since the folder submission lies beside it.");
+    }
+
+    @Test
+    void aDraftDoesNotPassForWhatWasNotHandedIn() throws IOException {
+        write("zookeeper/tree.jsh", "1");
+        write("drafts/kafka/acks.jsh", "draft");
+
+        assertThat(opened(folder, List.of(ACKS)).exercises()).isEmpty();
+    }
+
+    @Test
+    void picturesBesideASubmissionAreNoSecondOne() throws IOException {
+        Zips.zip().with("zookeeper/tree.jsh", "1").at(folder.resolve("submission.zip"));
+        Zips.zip().with("one.png", "").at(folder.resolve("submission-screenshots.zip"));
+        write("docker/kafka/Dockerfile", "");
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
+    }
+
+    @Test
+    void looksThroughAFolderThatIsCalledLikeATrack() throws IOException {
+        write("kafka/submission/kafka/acks.jsh", "1");
+        assertThat(text(opened(folder, BOTH), ACKS)).isEqualTo("1");
+    }
+
+    @Test
+    void opensNoZipInAZip() throws IOException {
+        Zips.zip().with("homework.zip", "PK\3\4").at(folder.resolve("all.zip"));
+
+        assertThat(opened(folder, BOTH).exercises())
+                .containsEntry(
+                        TREE,
+                        new Handed.Unopened(
+                                "homework.zip is a zip in a zip, which is not opened. Hand in what is in it."));
+    }
+
+    @Test
+    void saysWhenThereIsNothingAtAll() {
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(intake.exercises()).isEmpty();
+        assertThat(intake.remarks())
+                .containsExactly("Nothing was handed in: there is no folder kafka or zookeeper in it.");
+    }
+
+    @Test
+    void followsNoLinkFromAFile() throws IOException {
+        Path secret = Files.writeString(temp.resolve("secret.jsh"), "secret");
+        Files.createDirectory(folder.resolve("zookeeper"));
+        Files.createSymbolicLink(folder.resolve("zookeeper/tree.jsh"), secret);
+        write("kafka/acks.jsh", "1");
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(refusal(intake, TREE)).isEqualTo("zookeeper/tree.jsh is a link, where a file should be.");
+        assertThat(text(intake, ACKS)).isEqualTo("1");
+    }
+
+    @Test
+    void followsNoLinkFromATrackOrAWrapping() throws IOException {
+        Path elsewhere = Files.createDirectories(temp.resolve("elsewhere/zookeeper"));
+        Files.writeString(elsewhere.resolve("tree.jsh"), "secret");
+        Files.createSymbolicLink(folder.resolve("zookeeper"), elsewhere);
+        Path wrapped = Files.createDirectory(temp.resolve("bob"));
+        Files.createSymbolicLink(wrapped.resolve("main"), temp.resolve("elsewhere"));
+
+        assertThat(refusal(opened(folder, BOTH), TREE)).isEqualTo("zookeeper is a link, where a folder should be.");
+        assertThat(opened(wrapped, BOTH).exercises()).isEmpty();
+    }
+
+    @Test
+    void isNotItselfALink() throws IOException {
+        write("zookeeper/tree.jsh", "1");
+        Path link = Files.createSymbolicLink(temp.resolve("bob"), folder);
+
+        assertThat(opened(link, BOTH).exercises().get(TREE))
+                .isEqualTo(new Handed.Unread("bob is a link, which is not followed; give what it leads to."));
+    }
+
+    @Test
+    void neverOpensAPipe() throws Exception {
+        Files.createDirectory(folder.resolve("zookeeper"));
+        Process mkfifo = new ProcessBuilder(
+                        "mkfifo", folder.resolve("zookeeper/tree.jsh").toString())
+                .start();
+        assumeThat(mkfifo.waitFor()).isZero();
+
+        assertThat(refusal(opened(folder, BOTH), TREE))
+                .isEqualTo("zookeeper/tree.jsh is neither a file nor a folder, where a file should be.");
+    }
+
+    @Test
+    void takesNoFolderForAFile() throws IOException {
+        Files.createDirectories(folder.resolve("zookeeper/tree.jsh"));
+        write("kafka", "a file");
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(refusal(intake, TREE)).isEqualTo("zookeeper/tree.jsh is a folder, where a file should be.");
+        assertThat(refusal(intake, ACKS)).isEqualTo("kafka is a file, where a folder should be.");
+    }
+
+    @Test
+    void doesNotChargeTheLearnerForAFileThatItMayNotRead() throws IOException {
+        write("zookeeper/tree.jsh", "1");
+        Path file = folder.resolve("zookeeper/tree.jsh");
+        assumeThat(Files.getFileStore(file).supportsFileAttributeView("posix")).isTrue();
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
+        assumeThat(Files.isReadable(file)).isFalse();
+
+        assertThat(opened(folder, BOTH).exercises().get(TREE))
+                .isEqualTo(new Handed.Unread("zookeeper/tree cannot be read here (permission denied)."));
+    }
+
+    @Test
+    void refusesAHugeFileWithoutReadingItAll() throws IOException {
+        Files.createDirectories(folder.resolve("zookeeper"));
+        try (var file = new java.io.RandomAccessFile(
+                folder.resolve("zookeeper/tree.jsh").toFile(), "rw")) {
+            file.setLength(1L << 40);
+        }
+
+        assertThat(refusal(opened(folder, BOTH), TREE)).isEqualTo("zookeeper/tree.jsh is larger than 256 KiB.");
+    }
+
+    @Test
+    void takesTextAsEditorsOnOtherSystemsWriteIt() throws IOException {
+        Files.createDirectories(folder.resolve("zookeeper"));
+        Files.write(
+                folder.resolve("zookeeper/tree.jsh"),
+                "\uFEFFzk create /ü\r\nzk ls /\rint 一 = 1;\n\tx\f\n".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("zk create /ü\nzk ls /\nint 一 = 1;\n\tx\f\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void takesTextAsWindowsPowerShellWritesIt(String encoding) throws IOException {
+        Files.createDirectories(folder.resolve("zookeeper"));
+        Files.write(folder.resolve("zookeeper/tree.jsh"), "\uFEFFzk create /ü\r\n".getBytes(Charset.forName(encoding)));
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("zk create /ü\n");
+    }
+
+    @Test
+    void saysWhereAFileIsNoText() throws IOException {
+        assertThat(refusalOf("a\nb\n\u00e4".getBytes(StandardCharsets.ISO_8859_1)))
+                .isEqualTo("zookeeper/tree.jsh is not text in UTF-8: byte 4, in line 3, is no character.");
+        assertThat(refusalOf(new byte[] {(byte) 0xff, (byte) 0xfe, 'a'})).contains("not text in UTF-16: byte 2");
+        assertThat(refusalOf("one\ntwo\0".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("zookeeper/tree.jsh has a control character (U+0000) in line 2; write it as an escape.");
+        assertThat(refusalOf("\u001b[2J".getBytes(StandardCharsets.UTF_8))).contains("U+001B");
+        assertThat(refusalOf("\u009b2J".getBytes(StandardCharsets.UTF_8))).contains("U+009B");
+        assertThat(refusalOf(new byte[] {(byte) 0xc0, (byte) 0x80})).contains("not text in UTF-8: byte 0");
+        assertThat(refusalOf(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}))
+                .contains("not text in UTF-8");
+        assertThat(refusalOf(new byte[] {'a', (byte) 0xe4, (byte) 0xb8})).contains("byte 1");
+    }
+
+    @Test
+    void anEmptyFileIsATextLikeAnyOther() throws IOException {
+        write("zookeeper/tree.jsh", "");
+
+        assertThat(text(opened(folder, BOTH), TREE)).isEmpty();
+    }
+
+    @Test
+    void whatIsNoFolderAndNoZipIsRefusedExerciseByExercise() throws IOException {
+        Path file = Files.writeString(temp.resolve("carol.zip"), "not a zip");
+
+        Intake intake = opened(file, BOTH);
+
+        assertThat(intake.learner()).isEqualTo("carol");
+        assertThat(intake.exercises()).containsOnlyKeys(TREE, ACKS);
+        assertThat(intake.exercises().values())
+                .containsOnly(new Handed.Unopened("The submission is neither a folder nor a zip."));
+    }
+
+    private String refusalOf(byte[] bytes) throws IOException {
+        Files.createDirectories(folder.resolve("zookeeper"));
+        Files.write(folder.resolve("zookeeper/tree.jsh"), bytes);
+        return refusal(opened(folder, BOTH), TREE);
+    }
+
+    private void write(String path, String text) throws IOException {
+        Path file = folder.resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    private static String refusal(Intake intake, String exercise) {
+        assertThat(intake.exercises().get(exercise)).isInstanceOf(Handed.Refused.class);
+        return Objects.requireNonNull(intake.exercises().get(exercise)).why();
+    }
+
+    private static String text(Intake intake, String exercise) {
+        assertThat(intake.exercises().get(exercise)).isInstanceOf(Handed.Text.class);
+        return ((Handed.Text) Objects.requireNonNull(intake.exercises().get(exercise))).text();
+    }
+
+    private static Intake opened(Path submission, List<String> exercises) {
+        return Intake.of(submission, exercises, BOTH);
+    }
+}

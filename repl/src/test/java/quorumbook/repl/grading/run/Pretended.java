@@ -1,0 +1,131 @@
+package quorumbook.repl.grading.run;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import quorumbook.labs.LabId;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.result.AttemptResult;
+
+/** A class and its examiners without a server: each text says what becomes of it. */
+final class Pretended implements Grading.Ledger, Grading.Watcher {
+    final List<String> examined = Collections.synchronizedList(new ArrayList<>());
+    final Map<String, AttemptResult> kept = Collections.synchronizedMap(new HashMap<>());
+    final List<AttemptResult> told = Collections.synchronizedList(new ArrayList<>());
+    final List<Course> courses = Collections.synchronizedList(new ArrayList<>());
+    final CountDownLatch hanging = new CountDownLatch(1);
+    int hired;
+    int closed;
+
+    synchronized Examining hire() {
+        hired++;
+        return new Pretender();
+    }
+
+    private final class Pretender implements Examining {
+        @Override
+        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
+            return judged(exercise, submission, seed, "clean");
+        }
+
+        @Override
+        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
+            return judged(exercise, submission, seed, "fresh");
+        }
+
+        private Examined judged(LessonId exercise, String text, long seed, String ground) throws InterruptedException {
+            examined.add(exercise + " " + text + " " + ground);
+            Verdict verdict = switch (text) {
+                case "right" -> Verdict.pass("it is there");
+                case "wrong", "doubtful" -> Verdict.fail("one", "none", "zk ls /");
+                case "unclear", "partly-unclear" -> Verdict.unknown("nobody answered", "again");
+                case "doubtful-once" ->
+                    ground.equals("fresh") ? Verdict.pass("it is there") : Verdict.fail("one", "none", "zk ls /");
+                case "unclear-once", "partly-unclear-once" ->
+                    ground.equals("fresh") ? Verdict.pass("it is there") : Verdict.unknown("why", "again");
+                case "partly-unclear-then-no-servers" -> {
+                    if (ground.equals("fresh")) {
+                        throw new NoServersException(new ClusterException("No server starts."));
+                    }
+                    yield Verdict.unknown("nobody answered", "again");
+                }
+                case "has-no-servers" -> throw new NoServersException(new ClusterException("No server starts."));
+                case "breaks-us" -> throw new ClusterException("No cluster could be started.");
+                case "kills-us" -> throw new OutOfMemoryError("pretended");
+                case "hangs" -> {
+                    hanging.countDown();
+                    new CountDownLatch(1).await();
+                    yield Verdict.pass("never");
+                }
+                default -> throw new IllegalArgumentException(text);
+            };
+            // The first check fails with what made the others unknown.
+            Verdict first = text.startsWith("partly") && ground.equals("clean")
+                    ? Verdict.fail("one", "none", "zk ls /")
+                    : verdict;
+            LabId lab = LabId.of(exercise.toString());
+            Report report = new Report(
+                    lab,
+                    seed,
+                    Catalogue.of(lab).checks().stream()
+                            .map(check -> new Report.Judged(check, check.needs().isEmpty() ? first : verdict))
+                            .toList(),
+                    new History(new Given(seed, Map.of()), List.of()));
+            Examined seen = new Examined(
+                    report,
+                    "",
+                    new TreeMap<>(),
+                    List.of(),
+                    Duration.ofMillis(5),
+                    Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
+                    Map.of("zk1", "INFO all is well\n"));
+            if (text.equals("doubtful") || text.equals("doubtful-once") && ground.equals("clean")) {
+                throw new DoubtException("The machine was too busy.", seen);
+            }
+            return seen;
+        }
+
+        @Override
+        public void close() {
+            synchronized (Pretended.this) {
+                closed++;
+            }
+        }
+    }
+
+    @Override
+    public Optional<AttemptResult> finished(Paper paper) {
+        return Optional.ofNullable(kept.get(key(paper)));
+    }
+
+    @Override
+    public void keep(Paper paper, Tried tried) {
+        kept.put(key(paper), tried.result());
+    }
+
+    private static String key(Paper paper) {
+        return paper.learner() + " " + paper.exercise() + " " + paper.sha256() + " " + paper.seed();
+    }
+
+    @Override
+    public void went(Course course) {
+        courses.add(course);
+    }
+
+    @Override
+    public void judged(AttemptResult result) {
+        told.add(result);
+    }
+}

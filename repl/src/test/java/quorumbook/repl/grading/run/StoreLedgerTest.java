@@ -1,0 +1,180 @@
+package quorumbook.repl.grading.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.result.ResultJson;
+import quorumbook.repl.grading.store.Receipt;
+import quorumbook.repl.grading.store.Store;
+
+/** What a run of grading leaves in its folder, and what the next one makes of it. */
+class StoreLedgerTest {
+    private static final Duration USUAL = Limits.usual().whole();
+
+    @TempDir
+    private Path out;
+
+    private final Book book = Book.in(Path.of(".."));
+    private final Pretended pretended = new Pretended();
+
+    @Test
+    void whoIsAskedToLookFindsWhatWasSeenAlthoughNobodyCouldTell() throws Exception {
+        Receipt receipt = receiptOf(grade("doubtful", "none", USUAL));
+
+        assertThat(receipt.result().verdict()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(receipt.result().trouble()).contains("The machine was too busy.");
+        assertThat(receipt.result().checks()).isEmpty();
+        assertThat(receipt.history()).isPresent();
+        assertThat(receipt.folder().resolve("logs/zk1.log")).hasContent("INFO all is well");
+    }
+
+    @Test
+    void whatAFirstTryFoundIsKeptBesideTheSecond() throws Exception {
+        for (String text : List.of("unclear-once", "doubtful-once")) {
+            Receipt receipt = receiptOf(grade(text, "none", USUAL));
+            Path first = receipt.folder().resolve("other-try");
+
+            assertThat(receipt.result().verdict()).isEqualTo(Outcome.PASS);
+            assertThat(ResultJson.read(Files.readString(first.resolve("result.json"))))
+                    .satisfies(result -> assertThat(result.verdict()).isEqualTo(Outcome.UNKNOWN))
+                    .satisfies(result -> assertThat(result.again()).isFalse());
+            assertThat(first.resolve("history.jsonl")).isNotEmptyFile();
+            assertThat(first.resolve("logs/zk1.log")).isNotEmptyFile();
+        }
+    }
+
+    @Test
+    void aSecondTryThatKnewLessIsKeptBesideTheFirst() throws Exception {
+        Receipt receipt = receiptOf(grade("partly-unclear", "none", USUAL));
+
+        assertThat(receipt.result().again()).isFalse();
+        assertThat(ResultJson.read(Files.readString(receipt.folder().resolve("other-try/result.json")))
+                        .again())
+                .isTrue();
+    }
+
+    @Test
+    void anAttemptThatNeededOneTryHasNoOther() throws Exception {
+        assertThat(receiptOf(grade("right", "none", USUAL)).folder().resolve("other-try"))
+                .doesNotExist();
+    }
+
+    @Test
+    void whatWasJudgedUnderAnotherTimeLimitOrTrustIsJudgedAgainAndNothingElse() throws Exception {
+        AttemptResult first = grade("wrong", "none", USUAL);
+        assertThat(grade("wrong", "none", USUAL)).isEqualTo(first);
+        assertThat(pretended.examined).hasSize(1);
+
+        assertThat(grade("wrong", "none", USUAL.multipliedBy(2))).isNotEqualTo(first);
+        assertThat(grade("wrong", "container", USUAL)).isNotEqualTo(first);
+        assertThat(pretended.examined).hasSize(3);
+
+        assertThat(grade("wrong", "none", USUAL)).isEqualTo(first);
+        assertThat(pretended.examined).hasSize(3);
+    }
+
+    @Test
+    void whoHandedInNothingIsToldTheSameAttemptEachTimeWhichHasAReceipt() throws Exception {
+        AttemptResult first = keepUnjudged(Optional.empty());
+        assertThat(keepUnjudged(Optional.empty())).isEqualTo(first);
+        assertThat(receiptOf(first).result()).isEqualTo(first);
+
+        AttemptResult refused = keepUnjudged(Optional.of(new Handed.Refused("It is a link.")));
+        assertThat(refused.attempt()).isNotEqualTo(first.attempt());
+        assertThat(receiptOf(refused).result().trouble()).contains("It is a link.");
+    }
+
+    @Test
+    void whoHandsInNothingThisTimeKeepsTheVerdictOnWhatTheyHandedInEarlier() throws Exception {
+        AttemptResult judged = grade("right", "none", USUAL);
+
+        assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
+        assertThat(keepUnjudged(Optional.of(new Handed.Refused("It is a link.")))
+                        .verdict())
+                .isEqualTo(Outcome.SKIPPED);
+        assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
+    }
+
+    @Test
+    void whoseWholeSubmissionCannotBeOpenedKeepsTheVerdictOnWhatTheyHandedInEarlier() throws Exception {
+        Optional<Handed> cutOff = Optional.of(new Handed.Unopened("The zip is damaged."));
+        assertThat(keepUnjudged(cutOff).trouble())
+                .contains("nothing was handed in that can be opened: The zip is damaged.");
+
+        AttemptResult judged = grade("right", "none", USUAL);
+
+        assertThat(keepUnjudged(cutOff)).isEqualTo(judged);
+    }
+
+    @Test
+    void whoseReceiptWasChangedIsNotSaidToHaveHandedInNothing() throws Exception {
+        AttemptResult judged = grade("right", "none", USUAL);
+        Path submission = receiptOf(judged).folder().resolve("submission.jsh");
+        Files.writeString(submission, "wrong");
+
+        AttemptResult inDoubt = keepUnjudged(Optional.empty());
+        assertThat(inDoubt.verdict()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(inDoubt.trouble().orElseThrow()).contains("its receipt was changed since");
+        assertThat(keepUnjudged(Optional.empty())).isEqualTo(inDoubt);
+
+        Files.writeString(submission, "right");
+        assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
+    }
+
+    @Test
+    void anEarlierVerdictDoesNotSpeakForALaterOneWhoseReceiptWasChanged() throws Exception {
+        grade("wrong", "none", USUAL);
+        AttemptResult last = grade("right", "none", USUAL);
+        Files.writeString(receiptOf(last).folder().resolve("note.txt"), "well done");
+
+        try (Store store = Store.open(out)) {
+            assertThat(store.settle(List.of())).isEmpty();
+        }
+        assertThat(keepUnjudged(Optional.empty()).verdict()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    private AttemptResult keepUnjudged(Optional<Handed> handed) throws IOException {
+        Engine engine = new Engine("0", "3", "4", "3", "processes", "none", "17");
+        AttemptResult result =
+                new Results(book, engine, Clock.systemUTC()).unjudged("ana", LessonId.of("zookeeper/tree"), 7, handed);
+        try (Store store = Store.open(out)) {
+            return new StoreLedger(store, book, "none", USUAL).keepUnjudged(result);
+        }
+    }
+
+    private AttemptResult grade(String text, String sandbox, Duration timeLimit) throws Exception {
+        Engine engine = new Engine("0", "3", "4", "3", "processes", sandbox, "17");
+        Paper paper = Paper.of("ana", LessonId.of("zookeeper/tree"), text, 7);
+        try (Store store = Store.open(out)) {
+            return new Grading(
+                            new StoreLedger(store, book, sandbox, timeLimit),
+                            new Results(book, engine, Clock.systemUTC()),
+                            pretended::hire,
+                            Duration.ofMinutes(1),
+                            pretended)
+                    .grade(List.of(paper), 1, each -> new WorkList.Shape("one", Integer.MAX_VALUE))
+                    .get(0);
+        }
+    }
+
+    private Receipt receiptOf(AttemptResult result) throws IOException {
+        try (Store store = Store.open(out)) {
+            assertThat(store.remarks()).isEmpty();
+            return store.receipt(result.attempt()).orElseThrow();
+        }
+    }
+}
