@@ -43,9 +43,11 @@ public final class Attack {
         }
 
         boolean isRefusedOnlyBy(int check) {
+            // A trial ends at its first failure, so the checks of later phases are skipped and refuse nothing.
             for (int other = 0; other < alone.size(); other++) {
-                if ((alone.get(other).outcome() == Outcome.PASS) == (other == check)) {
-                    return false;
+                if ((report.judged().get(other).verdict().outcome() == Outcome.FAIL) != (other == check)) {
+                    return alone.get(check).outcome() != Outcome.PASS
+                            && alone.stream().filter(each -> each.outcome() != Outcome.PASS).count() == 1;
                 }
             }
             return true;

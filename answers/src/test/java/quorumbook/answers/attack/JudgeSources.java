@@ -1,5 +1,6 @@
 package quorumbook.answers.attack;
 
+import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionTree;
@@ -186,6 +187,9 @@ final class JudgeSources {
     /** Not what is assigned to, not a statement of its own, not a name that stands for a type or a method. */
     private boolean isValue(TreePath path) {
         Tree parent = path.getParentPath().getLeaf();
+        if (parent instanceof CompoundAssignmentTree assignment) {
+            return assignment.getExpression() == path.getLeaf();
+        }
         return switch (parent.getKind()) {
             case EXPRESSION_STATEMENT, ASSIGNMENT, MEMBER_SELECT, MEMBER_REFERENCE -> false;
             case LAMBDA_EXPRESSION -> !returnsNothing(path.getParentPath());
