@@ -189,8 +189,8 @@ class KnownMistakesTest {
         assertThat(known.like(new Handmade("ada", "kafka/topics-and-order")
                         .fail(
                                 "moves-were-foretold",
-                                "what you predicted for moving-keys: [ana-99fe, ben-0112, cleo-abcd]",
-                                "choosing another partition: ana-99fe")
+                                "the result matches your prediction for moving-keys: [ana-99fe, ben-0112, cleo-abcd]",
+                                "choosing another partition: ana-99fe, ben-0112")
                         .done()))
                 .extracting(Mistake::name)
                 .containsExactly("expects-all-keys-to-move");
