@@ -47,7 +47,10 @@ public final class Attack {
             for (int other = 0; other < alone.size(); other++) {
                 if ((report.judged().get(other).verdict().outcome() == Outcome.FAIL) != (other == check)) {
                     return alone.get(check).outcome() != Outcome.PASS
-                            && alone.stream().filter(each -> each.outcome() != Outcome.PASS).count() == 1;
+                            && alone.stream()
+                                            .filter(each -> each.outcome() != Outcome.PASS)
+                                            .count()
+                                    == 1;
                 }
             }
             return true;
