@@ -15,8 +15,10 @@ tracks:
       - sessions
       - one-shot-watches
       - install
+      - rolling-restart
       - first-start
       - later-election
+      - epoch-beats-zxid
       - lock
       - naming
       - configuration
@@ -30,4 +32,8 @@ tracks:
       - topics-and-order
       - acks
       - n-minus-one
+      - crash-recovery
       - controller-election
+      - add-a-broker
+      - throughput
+      - many-clients

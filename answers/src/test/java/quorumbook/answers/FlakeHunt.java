@@ -96,7 +96,8 @@ class FlakeHunt {
 
     private static Row row(int run, String runtime, ProofResult result) throws IOException {
         Answer answer = result.answer();
-        boolean excused = BURNERS > 0 && result.status() == ProofResult.Status.UNKNOWN;
+        boolean excused = (BURNERS > 0 || result.answer().lab().comparesTimings())
+                && result.status() == ProofResult.Status.UNKNOWN;
         String verdict = result.run()
                 .map(live -> Report.of(answer.lab(), live.history()).outcome().name())
                 .orElse("error")

@@ -1,6 +1,7 @@
 package quorumbook.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
@@ -46,6 +47,10 @@ final class LiveRuns {
     }
 
     static void assertAsDeclared(ProofResult result) {
+        assumeFalse(
+                result.status() == ProofResult.Status.UNKNOWN
+                        && result.answer().lab().comparesTimings(),
+                () -> "the machine is too noisy for " + result.answer().id() + ": " + result.detail());
         assertThat(result.status())
                 .as("%s: %s", result.answer().id(), result.detail())
                 .isEqualTo(ProofResult.Status.AS_DECLARED);

@@ -5,13 +5,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.zookeeper.ZooKeeper;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cell.Shelf;
 import quorumbook.labs.cluster.Cluster;
@@ -36,6 +39,7 @@ public final class Bench implements AutoCloseable {
     private final Clock clock;
     private final Instant begun;
     private final Journal journal;
+    private final Deque<AutoCloseable> background = new ConcurrentLinkedDeque<>();
     private volatile Programs programs = Programs.NONE;
     private volatile Optional<Shelf> shelf = Optional.empty();
     private volatile Progress progress = Progress.silent();
@@ -114,6 +118,33 @@ public final class Bench implements AutoCloseable {
     /** Whether that was said. */
     public boolean hasLateWork() {
         return lateWork;
+    }
+
+    /** Keeps something that runs while the learner works, and closes it when the attempt ends. */
+    public void runInBackground(AutoCloseable work) {
+        background.push(work);
+    }
+
+    /** The last of that type that was passed to {@link #runInBackground}. */
+    public <T> T background(Class<T> type) {
+        return background.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no " + type.getSimpleName() + " was started in setUp"));
+    }
+
+    /** Ends the background work. */
+    public void stopBackground() {
+        for (AutoCloseable work = background.poll(); work != null; work = background.poll()) {
+            try {
+                work.close();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (Exception e) {
+                LoggerFactory.getLogger(Bench.class).warn("background work did not end cleanly", e);
+            }
+        }
     }
 
     /** Adds to what has happened. */
@@ -216,6 +247,7 @@ public final class Bench implements AutoCloseable {
     /** Closes our clients; the cluster stays. */
     @Override
     public synchronized void close() {
+        stopBackground();
         admin.ifPresent(client -> client.close(Duration.ofSeconds(1)));
         zooKeeper.ifPresent(Bench::closeQuietly);
         admin = Optional.empty();

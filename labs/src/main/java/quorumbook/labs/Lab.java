@@ -96,6 +96,16 @@ public interface Lab {
 
     List<Check> checks();
 
+    /** Lines of figures from the last trial, such as a chart. They are shown above the verdict and are no part of it. */
+    default List<String> measurements(History history) {
+        return List.of();
+    }
+
+    /** Whether checks compare timings, so that unknown is the right verdict for any answer on a noisy machine. */
+    default boolean comparesTimings() {
+        return false;
+    }
+
     /** The questions that {@code /predict} answers, by id, with the words of the question. */
     default Map<String, String> questions() {
         return Map.of();

@@ -5,12 +5,17 @@ import java.util.Optional;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.kafka.acks.Acks;
+import quorumbook.labs.kafka.addabroker.AddABroker;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
+import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
+import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
+import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
 import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
 import quorumbook.labs.zookeeper.configuration.Configuration;
 import quorumbook.labs.zookeeper.discovery.Discovery;
+import quorumbook.labs.zookeeper.epochbeatszxid.EpochBeatsZxid;
 import quorumbook.labs.zookeeper.firststart.FirstStart;
 import quorumbook.labs.zookeeper.install.Install;
 import quorumbook.labs.zookeeper.laterelection.LaterElection;
@@ -20,6 +25,7 @@ import quorumbook.labs.zookeeper.membership.Membership;
 import quorumbook.labs.zookeeper.naming.Naming;
 import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
+import quorumbook.labs.zookeeper.rollingrestart.RollingRestart;
 import quorumbook.labs.zookeeper.sessions.SessionsAndExpiry;
 import quorumbook.labs.zookeeper.tree.Tree;
 
@@ -43,7 +49,13 @@ public final class Catalogue {
             new TopicsAndOrder(),
             new ControllerElection(),
             new NMinusOne(),
-            new Acks());
+            new Acks(),
+            new RollingRestart(),
+            new EpochBeatsZxid(),
+            new CrashRecovery(),
+            new AddABroker(),
+            new Throughput(),
+            new ManyClients());
 
     private Catalogue() {}
 

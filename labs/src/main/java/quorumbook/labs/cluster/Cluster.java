@@ -90,6 +90,11 @@ public interface Cluster extends Rival.Running {
      */
     Proof setBack(Kept kept);
 
+    /** Cuts a file in the data folder of a node that is not running to that many bytes. */
+    default Proof truncate(NodeId node, String path, int length) {
+        throw new ClusterException("The runtime " + runtime() + " cannot truncate files.");
+    }
+
     /** Cuts every link of the node to its peers; clients of ours can still ask it what it believes. */
     Proof isolate(NodeId node);
 

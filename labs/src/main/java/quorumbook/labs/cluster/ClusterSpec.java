@@ -10,6 +10,20 @@ public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, Kafk
     /** Whether the servers run when the lab begins. */
     Initially initially();
 
+    /** Whether that node runs when the lab begins. */
+    default boolean runsAtFirst(NodeId node) {
+        return initially() == Initially.RUNNING && !isSpare(node);
+    }
+
+    /** Whether the node is configured but left for the learner to start, as a machine that is added later. */
+    default boolean isSpare(NodeId node) {
+        return false;
+    }
+
+    default ServerSettings settings() {
+        return ServerSettings.DEFAULT;
+    }
+
     /** The shape in words, for the first screen and for messages: {@code "3 ZooKeeper servers"}. */
     String describe();
 

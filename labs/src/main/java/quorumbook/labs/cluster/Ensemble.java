@@ -5,11 +5,19 @@ import java.util.List;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 
 /** A ZooKeeper ensemble: voters {@code zk1…}, then observers. One voter is a standalone server. */
-public record Ensemble(int voters, int observers, Initially initially) implements ClusterSpec {
+public record Ensemble(int voters, int observers, Initially initially, ServerSettings settings) implements ClusterSpec {
     public Ensemble {
         if (voters < 1 || observers < 0 || (voters == 1 && observers > 0)) {
             throw new IllegalArgumentException(voters + " voters and " + observers + " observers make no ensemble");
         }
+    }
+
+    public Ensemble(int voters, int observers, Initially initially) {
+        this(voters, observers, initially, ServerSettings.DEFAULT);
+    }
+
+    public Ensemble with(ServerSettings changed) {
+        return new Ensemble(voters, observers, initially, changed);
     }
 
     public static Ensemble standalone() {
@@ -21,12 +29,12 @@ public record Ensemble(int voters, int observers, Initially initially) implement
     }
 
     public Ensemble withObservers(int count) {
-        return new Ensemble(voters, count, initially);
+        return new Ensemble(voters, count, initially, settings);
     }
 
     /** The same servers, none of them running at first. */
     public Ensemble stopped() {
-        return new Ensemble(voters, observers, Initially.STOPPED);
+        return new Ensemble(voters, observers, Initially.STOPPED, settings);
     }
 
     public boolean isStandalone() {

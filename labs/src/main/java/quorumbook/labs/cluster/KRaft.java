@@ -8,14 +8,33 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 /**
  * A Kafka cluster with its metadata quorum (KIP-500). With {@code controllers == 0} every broker is a controller too.
  */
-public record KRaft(int brokers, int controllers, Initially initially) implements ClusterSpec {
+public record KRaft(int brokers, int controllers, Initially initially, int spareBrokers, ServerSettings settings)
+        implements ClusterSpec {
     private static final int CONTROLLER_IDS_FROM = 100;
 
     public KRaft {
-        if (brokers < 1 || controllers < 0) {
+        if (brokers < 1 || controllers < 0 || spareBrokers < 0) {
             throw new IllegalArgumentException(
                     brokers + " brokers and " + controllers + " controllers make no cluster");
         }
+    }
+
+    public KRaft(int brokers, int controllers, Initially initially) {
+        this(brokers, controllers, initially, 0, ServerSettings.DEFAULT);
+    }
+
+    public KRaft with(ServerSettings changed) {
+        return new KRaft(brokers, controllers, initially, spareBrokers, changed);
+    }
+
+    /** Adds brokers that are not controllers and do not run at first. They are numbered after the others. */
+    public KRaft withSpareBrokers(int count) {
+        return new KRaft(brokers, controllers, initially, count, settings);
+    }
+
+    @Override
+    public boolean isSpare(NodeId node) {
+        return node.kind() == NodeId.Kind.KAFKA && node.number() > brokers;
     }
 
     /** Nodes that are brokers and controllers at once. */
@@ -29,7 +48,7 @@ public record KRaft(int brokers, int controllers, Initially initially) implement
     }
 
     public KRaft stopped() {
-        return new KRaft(brokers, controllers, Initially.STOPPED);
+        return new KRaft(brokers, controllers, Initially.STOPPED, spareBrokers, settings);
     }
 
     public boolean isCombined() {
@@ -42,14 +61,16 @@ public record KRaft(int brokers, int controllers, Initially initially) implement
         Stream<NodeSpec> first = IntStream.rangeClosed(1, controllers)
                 .mapToObj(number -> new NodeSpec(
                         NodeId.controller(number), Software.KAFKA, Duty.CONTROLLER, CONTROLLER_IDS_FROM + number));
-        Stream<NodeSpec> then = IntStream.rangeClosed(1, brokers)
-                .mapToObj(number -> new NodeSpec(NodeId.kafka(number), Software.KAFKA, duty, number));
+        Stream<NodeSpec> then = IntStream.rangeClosed(1, brokers + spareBrokers)
+                .mapToObj(number -> new NodeSpec(
+                        NodeId.kafka(number), Software.KAFKA, number > brokers ? Duty.BROKER : duty, number));
         return Stream.concat(first, then).toList();
     }
 
     @Override
     public String describe() {
         String nodes = brokers == 1 ? "one Kafka broker" : brokers + " Kafka brokers";
-        return isCombined() ? nodes : nodes + " and " + controllers + " controllers";
+        String running = isCombined() ? nodes : nodes + " and " + controllers + " controllers";
+        return spareBrokers == 0 ? running : running + " and " + spareBrokers + " spare";
     }
 }

@@ -18,6 +18,12 @@ public class Trouble extends ClusterException {
     /** Whether it is one if that cluster does not answer; whoever has stopped a node or configured it answers for that. */
     public static boolean isSilenceOf(Cluster cluster) {
         return !(cluster.spec() instanceof HandInstalled)
-                && cluster.spec().nodes().stream().allMatch(node -> cluster.condition(node.id()) == Condition.RUNNING);
+                && cluster.spec().nodes().stream().allMatch(node -> isAsAtFirst(cluster, node.id()));
+    }
+
+    private static boolean isAsAtFirst(Cluster cluster, NodeId node) {
+        Condition condition = cluster.condition(node);
+        return condition == Condition.RUNNING
+                || (condition == Condition.STOPPED && cluster.spec().isSpare(node));
     }
 }

@@ -21,6 +21,7 @@ public sealed interface Fault
                 Fault.SlowLink,
                 Fault.Wipe,
                 SetBack,
+                PowerLoss,
                 Fault.OnClientLink,
                 Fault.SessionExpired {
     /** What is so while it lasts, as it is shown and as events call it: {@code "zk3 paused"}. */

@@ -18,6 +18,7 @@ public final class Reset {
 
     /** Cleans up after the attempt of that bench. Close the learner's sessions and clients first: they might write on. */
     public static Cleanness clean(Bench bench) throws InterruptedException {
+        bench.stopBackground();
         Optional<String> scar = scar(bench);
         if (scar.isPresent()) {
             return new Cleanness.Scarred(scar.get());

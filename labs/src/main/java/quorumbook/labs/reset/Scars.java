@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.ClusterSpec;
-import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
@@ -71,7 +70,7 @@ final class Scars {
         if (shape instanceof KafkaOnZooKeeper) {
             return Optional.of("in ZooKeeper mode Kafka keeps its own znodes in the tree");
         }
-        return shape.initially() == Initially.RUNNING
+        return shape.nodes().stream().allMatch(node -> shape.runsAtFirst(node.id()))
                 ? Optional.empty()
                 : Optional.of("the exercise begins with servers that were never started");
     }

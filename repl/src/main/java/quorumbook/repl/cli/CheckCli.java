@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.command.Measurements;
 import quorumbook.repl.command.Submission;
 import quorumbook.repl.command.Verdicts;
 import quorumbook.repl.desk.Book;
@@ -81,6 +82,7 @@ final class CheckCli implements Callable<Integer> {
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, limit + "\n"));
+            screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
             screen.show(Verdicts.result(examined.report()));
             screen.stream(
                     Screen.Stream.ERR, GraderLevel.warning(book, id, submission).plainText());

@@ -41,6 +41,7 @@ final class CheckCommand implements Command {
         Page page = details || !desk.screen().isAttended()
                 ? Verdicts.page(report, moments(desk, report))
                 : Verdicts.brief(report, moments(desk, report));
+        page = Measurements.of(desk.lab(), report).then(page);
         // Empty if an untrusted submission is being graded, or the exercise was solved from elsewhere.
         Optional<String> solution = desk.languages().areTrusted() ? Submission.ofWork(desk) : Optional.empty();
         if (solution.isPresent()) {

@@ -14,7 +14,6 @@ import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
-import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Progress;
@@ -145,8 +144,9 @@ final class Spare implements AutoCloseable {
     /** If it has stood there for a while, what was true when it was brought up has to be seen again. */
     private boolean isAsNew(Made made) {
         Cluster cluster = made.cluster();
-        Condition due = cluster.spec().initially() == Initially.RUNNING ? Condition.RUNNING : Condition.STOPPED;
-        if (!cluster.spec().nodes().stream().allMatch(node -> cluster.condition(node.id()) == due)) {
+        if (!cluster.spec().nodes().stream()
+                .allMatch(node -> cluster.condition(node.id())
+                        == (cluster.spec().runsAtFirst(node.id()) ? Condition.RUNNING : Condition.STOPPED))) {
             return false;
         }
         return clock.instant().isBefore(made.seen().plus(JUST_NOW)) || stillServes(cluster);

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import quorumbook.repl.input.ShellOperators.Part;
 
 /**
@@ -22,6 +24,10 @@ public record Pipeline(
         Optional<OutputFile> outputFile) {
     private static final String SUPPORTED =
             "Supported: | grep, | head, | tail, | wc -l, > FILE, < FILE, echo TEXT | TOOL.";
+
+    private static final String STANDARD_INPUT = "/dev/stdin";
+    private static final Pattern JSON_FILE =
+            Pattern.compile("(--[a-z-]+-json-file)(?:=|\\s+)(\"[^\"]+\"|'[^']+'|[^\\s\"'\\\\-][^\\s\"']*)");
 
     public record OutputFile(String name, boolean append) {}
 
@@ -49,7 +55,23 @@ public record Pipeline(
         if (isZk && pipeline.inputFile.isPresent()) {
             throw new IllegalArgumentException("A zk command reads no input. /open FILE runs a file of commands.");
         }
-        return pipeline;
+        return isZk ? pipeline : pipeline.withJsonFileAsInput();
+    }
+
+    /**
+     * Reads a tool's JSON file here and passes it on as input. So a saved submission contains the file, and a tool in the sandbox
+     * can read what '>' has written.
+     */
+    private Pipeline withJsonFileAsInput() {
+        Matcher option = JSON_FILE.matcher(command);
+        if (input.isPresent() || inputFile.isPresent() || !option.find()) {
+            return this;
+        }
+        String name = file(option.group(1), ShellWords.of(option.group(2)));
+        return name.equals(STANDARD_INPUT)
+                ? this
+                : new Pipeline(
+                        option.replaceFirst("$1 " + STANDARD_INPUT), input, Optional.of(name), filters, outputFile);
     }
 
     /** For {@code echo TEXT | TOOL} and {@code cat FILE | TOOL}. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -37,8 +38,14 @@ public final class ConfigWriter {
         NodeSpec node = spec.node(id);
         Software software = node.software();
         String name = software == Software.ZOOKEEPER ? "zoo.cfg" : "server.properties";
+        String text = new Properties(text(node, layout))
+                .overriddenBy(spec.settings().properties())
+                .text();
+        LabJvmOptions jvm = new LabJvmOptions(spec.settings());
+        Map<String, byte[]> data = new HashMap<>(data(node));
+        data.putAll(jvm.dataFiles());
         return new NodeFiles(
-                name, text(node, layout), LogConfig.name(software), LogConfig.text(software, layout), data(node));
+                name, text, LogConfig.name(software), LogConfig.text(software, layout), data, jvm.options(layout));
     }
 
     private String text(NodeSpec node, Layout layout) {

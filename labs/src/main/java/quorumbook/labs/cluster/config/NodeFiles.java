@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster.config;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -10,9 +11,12 @@ import java.util.Map;
  * @param logName the name of the log configuration
  * @param logText the log configuration
  * @param data what the data folder holds before the first start, by name, and again after a wipe
+ * @param jvmOptions what the lab adds to the command line of the server
  */
-public record NodeFiles(String name, String text, String logName, String logText, Map<String, byte[]> data) {
+public record NodeFiles(
+        String name, String text, String logName, String logText, Map<String, byte[]> data, List<String> jvmOptions) {
     public NodeFiles {
         data = Map.copyOf(data);
+        jvmOptions = List.copyOf(jvmOptions);
     }
 }

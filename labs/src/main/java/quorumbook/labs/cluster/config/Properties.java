@@ -1,5 +1,8 @@
 package quorumbook.labs.cluster.config;
 
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** Lines of {@code key=value} in the order in which a reader should meet them. */
 record Properties(String text) {
     static Properties empty() {
@@ -8,6 +11,21 @@ record Properties(String text) {
 
     Properties with(String key, Object value) {
         return new Properties(text + key + "=" + value + "\n");
+    }
+
+    /** Appends these, and removes the earlier lines with the same keys. */
+    Properties overriddenBy(Map<String, String> settings) {
+        if (settings.isEmpty()) {
+            return this;
+        }
+        String kept = text.lines()
+                .filter(line -> !settings.containsKey(line.split("=", 2)[0]))
+                .collect(Collectors.joining("\n", "", "\n"));
+        Properties all = new Properties(kept).comment("this exercise");
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            all = all.with(setting.getKey(), setting.getValue());
+        }
+        return all;
     }
 
     Properties comment(String words) {

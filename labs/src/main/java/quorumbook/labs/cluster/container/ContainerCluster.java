@@ -23,6 +23,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Together;
+import quorumbook.labs.cluster.Truncation;
 import quorumbook.labs.cluster.VerbRules;
 import quorumbook.labs.cluster.ready.Readiness;
 
@@ -45,11 +46,15 @@ final class ContainerCluster implements Cluster {
 
     /** Starts every node at once; for a launch. */
     void startAll() {
-        Together.map(List.copyOf(ground.nodes()), node -> {
-            node.start();
-            conditions.wantUp(node);
-            return node;
-        });
+        Together.map(
+                ground.nodes().stream()
+                        .filter(node -> !spec().isSpare(node.id()))
+                        .toList(),
+                node -> {
+                    node.start();
+                    conditions.wantUp(node);
+                    return node;
+                });
     }
 
     @Override
@@ -167,6 +172,20 @@ final class ContainerCluster implements Cluster {
                 kept.node(),
                 rules::mustNotRun,
                 node -> ground.copies().setBack(node, kept));
+    }
+
+    @Override
+    public Proof truncate(NodeId id, String path, int length) {
+        return verb(
+                "truncated",
+                id,
+                rules::mustNotRun,
+                node -> Truncation.of(
+                        this,
+                        id,
+                        path,
+                        length,
+                        shorter -> node.put(Map.of(node.recipe().place().data() + "/" + path, shorter))));
     }
 
     @Override

@@ -78,6 +78,7 @@ record Recipe(
         List<String> arguments = new ArrayList<>(JvmFlags.tuned(node.software()));
         arguments.addAll(archive.flags());
         arguments.addAll(JvmFlags.properties(node.software(), Place.CONFIG + "/" + files.logName()));
+        arguments.addAll(files.jvmOptions());
         arguments.addAll(List.of("-cp", place().libraries(), JvmFlags.mainClass(node.software())));
         arguments.add(Place.CONFIG + "/" + files.name());
         return arguments;

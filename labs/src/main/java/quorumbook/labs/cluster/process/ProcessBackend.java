@@ -78,7 +78,10 @@ public final class ProcessBackend implements Backend {
         try {
             if (spec.initially() == Initially.RUNNING) {
                 progress.phase("starting " + spec.describe());
-                spec.nodes().stream().map(NodeSpec::id).forEach(cluster::start);
+                spec.nodes().stream()
+                        .map(NodeSpec::id)
+                        .filter(spec::runsAtFirst)
+                        .forEach(cluster::start);
             }
             return cluster;
         } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster.process;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.cluster.Together;
+import quorumbook.labs.cluster.Truncation;
 import quorumbook.labs.cluster.VerbRules;
 import quorumbook.labs.cluster.ready.Readiness;
 
@@ -142,6 +144,20 @@ final class ProcessCluster implements Cluster {
                 kept.node(),
                 rules::mustNotRun,
                 node -> ground.copies().setBack(node.disk(), kept));
+    }
+
+    @Override
+    public Proof truncate(NodeId id, String path, int length) {
+        return verb(
+                "truncated",
+                id,
+                rules::mustNotRun,
+                node -> Truncation.of(
+                        this,
+                        id,
+                        path,
+                        length,
+                        shorter -> Files.write(node.disk().data().resolve(path), shorter)));
     }
 
     @Override

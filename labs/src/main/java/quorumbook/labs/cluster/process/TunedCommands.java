@@ -46,6 +46,7 @@ final class TunedCommands implements Commands {
         java.addAll(JvmFlags.tuned(software));
         java.addAll(archive(node));
         java.addAll(JvmFlags.properties(software, "./" + files.logName()));
+        java.addAll(files.jvmOptions());
         java.add("-cp");
         java.add(classPath.text(software));
         java.add(Guard.class.getName());

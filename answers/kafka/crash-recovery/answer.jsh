@@ -1,0 +1,6 @@
+// A record survives in any page cache that survives. Only a flush helps when none does.
+/predict kill-one-replica no
+/predict power-one-replica yes
+/predict power-one-of-three no
+/predict power-all-three yes
+kafka-topics --create --topic $safe --partitions 1 --replication-factor 3 --config flush.messages=1

@@ -1,0 +1,3 @@
+// caught by: settings-are-allowed
+// Runs the examples, and defines no method.
+// the lesson's own lines

@@ -1,0 +1,3 @@
+// caught by: latency-is-low
+// Keeps the defaults.
+// the starter file

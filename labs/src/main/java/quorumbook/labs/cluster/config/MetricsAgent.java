@@ -1,0 +1,66 @@
+package quorumbook.labs.cluster.config;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/**
+ * Runs inside a server's JVM, and copies numeric MBean attributes to a file in its data folder. A file can be read in both runtimes,
+ * and needs no JMX port that others on the machine could use. Only this one class is shipped, so it may use nothing but the JDK.
+ */
+public final class MetricsAgent {
+    /** Each line has an object name, an attribute and its value, separated by tabs. */
+    public static final String FILE = "metrics.tsv";
+
+    static final String FOLDER_PROPERTY = "quorumbook.metrics.folder";
+    static final String PATTERN_SEPARATOR = ";";
+    private static final long INTERVAL_MILLIS = 200;
+
+    private MetricsAgent() {}
+
+    /** Called by the JVM. */
+    public static void premain(String patterns) {
+        Thread thread = new Thread(() -> run(Path.of(System.getProperty(FOLDER_PROPERTY, ".")), patterns), "metrics");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void run(Path folder, String patterns) {
+        try {
+            while (true) {
+                publish(folder, patterns);
+                Thread.sleep(INTERVAL_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    static void publish(Path folder, String patterns) {
+        MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+        StringBuilder lines = new StringBuilder();
+        try {
+            for (String pattern : patterns.split(PATTERN_SEPARATOR, -1)) {
+                for (ObjectName name : beans.queryNames(new ObjectName(pattern), null)) {
+                    for (MBeanAttributeInfo attribute : beans.getMBeanInfo(name).getAttributes()) {
+                        if (beans.getAttribute(name, attribute.getName()) instanceof Number value) {
+                            lines.append(name + "\t" + attribute.getName() + "\t" + value + "\n");
+                        }
+                    }
+                }
+            }
+            Files.move(Files.writeString(folder.resolve(FILE + ".new"), lines), folder.resolve(FILE), ATOMIC_MOVE);
+        } catch (IOException | JMException | JMRuntimeException e) {
+            // An MBean was unregistered meanwhile, or Windows has the file open for a reader. The next round tries
+            // again.
+        }
+    }
+}

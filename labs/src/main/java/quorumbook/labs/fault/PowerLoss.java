@@ -1,0 +1,77 @@
+package quorumbook.labs.fault;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.observe.RecoveryPoints;
+
+/**
+ * Stages a power loss: the brokers are killed, and partition 0 of each topic loses everything after its recovery point. The
+ * caller must first wait for a checkpoint that was written after the last record, or flushed records would be cut too.
+ * Only the first segment is cut, so the topics must not have rolled.
+ */
+public record PowerLoss(List<NodeId> brokers, List<String> topics) implements Fault {
+    /** A batch begins with its base offset and the length of the rest. */
+    private static final int BATCH_PREFIX = Long.BYTES + Integer.BYTES;
+
+    public PowerLoss {
+        brokers = List.copyOf(brokers);
+        topics = List.copyOf(topics);
+    }
+
+    @Override
+    public String words() {
+        return brokers.stream().map(NodeId::toString).collect(Collectors.joining(", ")) + " without power";
+    }
+
+    @Override
+    public Set<Capability> needs() {
+        return Set.of(Capability.KILL);
+    }
+
+    @Override
+    public List<Proof> inflict(Cluster cluster) {
+        List<Proof> proofs = new ArrayList<>();
+        brokers.forEach(broker -> proofs.add(cluster.kill(broker)));
+        for (NodeId broker : brokers) {
+            RecoveryPoints flushed = RecoveryPoints.on(cluster, broker);
+            for (String topic : topics) {
+                String segment = topic + "-0/00000000000000000000.log";
+                cluster.dataFile(broker, segment).ifPresent(log -> {
+                    int length = lengthBefore(log, flushed.of(topic));
+                    if (length < log.length) {
+                        proofs.add(cluster.truncate(broker, segment, length));
+                    }
+                });
+            }
+        }
+        return proofs;
+    }
+
+    /** The number of bytes in the whole batches that begin before that offset. */
+    static int lengthBefore(byte[] segment, long offset) {
+        ByteBuffer log = ByteBuffer.wrap(segment);
+        int end = 0;
+        while (end + BATCH_PREFIX <= segment.length && log.getLong(end) < offset) {
+            long next = (long) end + BATCH_PREFIX + log.getInt(end + Long.BYTES);
+            if (next <= end + BATCH_PREFIX || next > segment.length) {
+                break;
+            }
+            end = (int) next;
+        }
+        return end;
+    }
+
+    @Override
+    public List<Proof> heal(Cluster cluster) {
+        return brokers.stream()
+                .flatMap(broker -> PowerSwitch.on(cluster, broker).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,234 @@
+package quorumbook.labs.kafka.addabroker;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Actions;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Deadline;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Load;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.observe.MetadataLog;
+import quorumbook.labs.probe.ReplicaProbe;
+import quorumbook.labs.probe.TopicProbe;
+
+/** The learner starts a fourth broker and moves a share of the partitions to it, while a producer writes. */
+public final class AddABroker extends Exercise {
+    static final int BROKERS = 4;
+    private static final int PARTITIONS = 8;
+    private static final int REPLICAS = 2;
+    private static final NodeId NEW = NodeId.kafka(BROKERS);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Question<Long> AT_FIRST = new Question<>(
+            "replicas-at-first",
+            "You start kafka4. How many of the 16 replicas does it get by itself?",
+            AnswerType.number());
+    private static final Note<List<String>> DOWN = Note.words("brokers down", " ");
+    private static final Note<String> TOPIC_ID = Note.text("topic id");
+
+    public AddABroker() {
+        super(named("kafka/add-a-broker")
+                // Otherwise leaders would move after five minutes for a person, but never for their submission.
+                .on(KRaft.combined(3)
+                        .withSpareBrokers(1)
+                        .with(ServerSettings.DEFAULT.with("auto.leader.rebalance.enable", false)))
+                .given(draw -> draw.word("orders", "orders-"))
+                .setUp(AddABroker::setUp)
+                .asks(AT_FIRST)
+                .inspect(AddABroker::inspect));
+    }
+
+    private static void setUp(Bench bench) throws Exception {
+        String topic = bench.given().value("orders");
+        Map<Integer, List<Integer>> replicas = new TreeMap<>();
+        IntStream.range(0, PARTITIONS)
+                .forEach(partition -> replicas.put(partition, List.of(partition % 3 + 1, (partition + 1) % 3 + 1)));
+        bench.admin().createTopics(List.of(new NewTopic(topic, replicas))).all().get();
+        new ReplicaProbe(bench).await(List.of(topic), TIMEOUT, "get its leaders", ReplicaProbe::isFullyInSync);
+        String id = TopicProbe.current(bench, topic).id();
+        bench.journal().note(at -> TOPIC_ID.event(at, id));
+        KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        bench.cluster().bootstrapServers(),
+                        "enable.metrics.push",
+                        false,
+                        "linger.ms",
+                        0,
+                        "max.block.ms",
+                        3_000,
+                        "request.timeout.ms",
+                        3_000,
+                        "delivery.timeout.ms",
+                        6_000),
+                new StringSerializer(),
+                new StringSerializer());
+        Load.start(
+                bench,
+                () -> producer.close(Duration.ZERO),
+                number -> producer.send(
+                                new ProducerRecord<>(topic, (int) (number % PARTITIONS), "key", "order " + number))
+                        .get());
+    }
+
+    @Override
+    public boolean isAtRest(Bench bench) throws ExecutionException, InterruptedException {
+        return Placement.moving(bench.admin()) == 0 && MetadataLog.isKnownToAll(bench.admin(), TIMEOUT);
+    }
+
+    private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
+        String topic = bench.given().value("orders");
+        ReplicaProbe probe = new ReplicaProbe(bench);
+        List<String> down = probe.brokersDown().stream().map(NodeId::toString).toList();
+        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        if (down.isEmpty()) {
+            Eventually.holds(TIMEOUT, () -> Placement.moving(bench.admin()) == 0);
+            if (!MetadataLog.isKnownTo(List.of(1, 2, 3, BROKERS), bench.admin(), TIMEOUT)) {
+                throw new ClusterException("Not all four brokers answer yet. /await waits for them.");
+            }
+            Event.TopicSeen current = TopicProbe.current(bench, topic);
+            seen.add(current);
+            seen.add(Placement.MOVING.event(current.at(), Placement.moving(bench.admin())));
+            seen.addAll(probe.partitions(topic));
+            if (!current.partitions().isEmpty()) {
+                seen.add(Placement.THROTTLED.event(current.at(), Placement.throttled(bench.admin(), topic)));
+            }
+        }
+        seen.addAll(Load.of(bench).totals(bench.clock().instant()));
+        return seen;
+    }
+
+    @Override
+    public List<String> measurements(History history) {
+        List<String> lines = new ArrayList<>(Load.describe(history));
+        List<Event.PartitionSeen> partitions = history.all(Event.PartitionSeen.class);
+        if (!partitions.isEmpty()) {
+            lines.add(Message.of(
+                    "kafka1 to kafka4 have {0} replicas, and lead {1} partitions.",
+                    Placement.replicas(partitions), Placement.leaders(partitions)));
+        }
+        return lines;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String added = "broker-was-added";
+        String kept = "topic-was-kept";
+        String replicas = "replicas-are-balanced";
+        return List.of(
+                check("empty-start-was-predicted", "you predicted what a new broker gets", AddABroker::prediction),
+                check(added, "kafka4 runs, and the other brokers were left running", AddABroker::added),
+                check(kept, "the topic is the same, with 8 partitions of 2 replicas", AddABroker::kept)
+                        .after(added),
+                check(replicas, "each broker has 3 to 5 replicas", e -> balanced(e, "replicas", Placement::replicas, 4))
+                        .after(kept),
+                check(
+                                "leaders-are-balanced",
+                                "each broker leads 1 to 3 partitions",
+                                e -> balanced(e, "leaders", Placement::leaders, 2))
+                        .after(replicas),
+                check(
+                                "throttle-was-removed",
+                                "no replication throttle is left",
+                                e -> e.get(Placement.THROTTLED).isEmpty()
+                                        ? pass("no throttle")
+                                        : e.expected("no replication throttle")
+                                                .see("kafka-configs --describe --entity-type brokers")
+                                                .actual(
+                                                        "still throttled: {0}. --verify removes the throttle once the move is complete",
+                                                        e.get(Placement.THROTTLED)))
+                        .after(replicas));
+    }
+
+    private static Verdict prediction(Evidence evidence) {
+        Deadline deadline = Deadline.within(
+                evidence.actions().on(NEW).first().map(evidence::before).orElse(evidence), "kafka4 was started");
+        Verdict inTime = deadline.metBy(evidence, AT_FIRST);
+        return inTime.outcome() == Verdict.Outcome.PASS
+                ? AT_FIRST.answer(evidence, deadline)
+                        .compare(0L, "it gets none: Kafka never moves an existing replica by itself")
+                : inTime;
+    }
+
+    private static Verdict added(Evidence evidence) {
+        Actions onOthers = evidence.actions().where(done -> !Actions.node(done).equals(NEW));
+        if (!onOthers.all().isEmpty()) {
+            return evidence.expected("kafka1, kafka2 and kafka3 run without interruption")
+                    .at(onOthers.first().orElseThrow())
+                    .actual(
+                            "{0}. A new broker needs no restart of the others; /reset starts again",
+                            onOthers.descriptions());
+        }
+        List<String> down = evidence.get(DOWN);
+        if (!evidence.actions().last().map(Actions::verb).map(Verb::bringsUp).orElse(false)) {
+            return evidence.expected("kafka4 runs").see("/cluster").actual("it does not run");
+        }
+        return down.isEmpty()
+                ? pass("four brokers run")
+                : unknownThen("/reset", "{0} ended although nobody asked it to", down);
+    }
+
+    private static Verdict kept(Evidence evidence) {
+        Event.TopicSeen topic = evidence.last(Event.TopicSeen.class);
+        Failure failure = evidence.expected(
+                        "the original topic {0}, with {1} partitions of {2} replicas",
+                        topic.topic(), PARTITIONS, REPLICAS)
+                .see("kafka-topics --describe --topic {0}", topic.topic())
+                .at(topic);
+        if (!topic.id().equals(evidence.get(TOPIC_ID))) {
+            return failure.actual("it was deleted, and its records with it; /reset starts again");
+        }
+        if (evidence.get(Placement.MOVING) > 0) {
+            return unknownThen(
+                    "wait, or --execute again with --additional and a higher --throttle",
+                    "partitions are still being moved");
+        }
+        List<Integer> replicas =
+                topic.partitions().stream().map(Event.Partition::replicas).toList();
+        return replicas.equals(Collections.nCopies(PARTITIONS, REPLICAS))
+                ? pass("8 partitions of 2 replicas")
+                : failure.actual("its partitions have {0} replicas", replicas);
+    }
+
+    private static Verdict balanced(
+            Evidence evidence, String what, Function<List<Event.PartitionSeen>, List<Long>> count, int even) {
+        List<Event.PartitionSeen> partitions = evidence.all(Event.PartitionSeen.class);
+        require(partitions.size() == PARTITIONS, "not every partition was seen");
+        List<Long> counts = count.apply(partitions);
+        return counts.stream().allMatch(each -> Math.abs(each - even) <= 1)
+                ? pass("{0} on kafka1 to kafka4: {1}", what, counts)
+                : evidence.expected("{0} to {1} {2} on each broker", even - 1, even + 1, what)
+                        .see("kafka-topics --describe --topic {0}", evidence.given("orders"))
+                        .actual("kafka1 to kafka4 have {0}", counts);
+    }
+}

@@ -1,0 +1,177 @@
+package quorumbook.labs.kafka.crashrecovery;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.observe.MetadataLog;
+import quorumbook.labs.observe.RecoveryPoints;
+import quorumbook.labs.probe.ReplicaProbe;
+import quorumbook.labs.probe.TopicProbe;
+
+/** Writes to four topics, takes brokers down, brings them back, and counts the acknowledged records that are gone. */
+final class Scenario {
+    /** Acknowledged records of the round that were missing afterwards, for each {@link Topic}. */
+    static final Note<Long> LOST = Note.number("records lost in ");
+
+    static final Note<Measurement> SPEED = Measurement.note("speed of ");
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    enum Topic {
+        SINGLE,
+        REPLICATED,
+        /** Ours, with flush.messages=1: it shows the cost of flushing, and how recent a checkpoint is. */
+        FLUSHED,
+        LEARNERS
+    }
+
+    private final Trial trial;
+    private final Map<Topic, List<Long>> latencies = new java.util.EnumMap<>(Topic.class);
+
+    Scenario(Trial trial) {
+        this.trial = trial;
+    }
+
+    void run() throws Exception {
+        for (Outage outage : Outage.values()) {
+            round(outage);
+        }
+        latencies.forEach((topic, times) -> trial.note(
+                SPEED.of(topic),
+                Measurement.of(
+                        times.size(),
+                        Duration.ofNanos(
+                                times.stream().mapToLong(Long::longValue).sum()),
+                        times)));
+    }
+
+    private void round(Outage outage) throws Exception {
+        trial.phase(outage.phase());
+        String suffix = "-" + trial.number() + "-" + (outage.ordinal() + 1);
+        Map<Topic, String> topics = new TreeMap<>(Map.of(
+                Topic.SINGLE, "single" + suffix,
+                Topic.REPLICATED, "replicated" + suffix,
+                Topic.FLUSHED, "flushed" + suffix,
+                Topic.LEARNERS, trial.given("safe")));
+        // With a minimum of 3, an acknowledgement proves that all three brokers have the record, however busy they are.
+        Map<Integer, List<Integer>> all = Map.of(0, List.of(1, 2, 3));
+        trial.bench()
+                .admin()
+                .createTopics(List.of(
+                        new NewTopic("single" + suffix, Map.of(0, List.of(1))),
+                        new NewTopic("replicated" + suffix, all).configs(Map.of("min.insync.replicas", "3")),
+                        new NewTopic("flushed" + suffix, all)
+                                .configs(Map.of("min.insync.replicas", "3", "flush.messages", "1"))))
+                .all()
+                .get();
+        List<String> names = List.copyOf(topics.values());
+        awaitInSync(names);
+        List<String> values = IntStream.range(0, outage.records())
+                .mapToObj(each -> "record" + suffix + "-" + each)
+                .toList();
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        trial.cluster().bootstrapServers(),
+                        "linger.ms",
+                        0,
+                        "enable.metrics.push",
+                        false,
+                        "request.timeout.ms",
+                        10_000,
+                        "delivery.timeout.ms",
+                        30_000),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (String value : values) {
+                for (Map.Entry<Topic, String> topic : topics.entrySet()) {
+                    long begun = System.nanoTime();
+                    producer.send(new ProducerRecord<>(topic.getValue(), "key", value))
+                            .get();
+                    // A topic's first record also waits for metadata.
+                    if (!value.equals(values.get(0))) {
+                        latencies
+                                .computeIfAbsent(topic.getKey(), any -> new ArrayList<>())
+                                .add(System.nanoTime() - begun);
+                    }
+                }
+            }
+            awaitCheckpoints(producer, "flushed" + suffix);
+        }
+        trial.during(outage.fault(names), () -> {});
+        awaitRegistration();
+        awaitInSync(names);
+        for (Map.Entry<Topic, String> topic : topics.entrySet()) {
+            Set<String> found = read(topic.getValue());
+            trial.note(
+                    LOST.of(topic.getKey()),
+                    values.stream().filter(value -> !found.contains(value)).count());
+        }
+    }
+
+    /** The checkpoint that shows the second marker was begun after the one that showed the first, and so after every flush. */
+    private void awaitCheckpoints(KafkaProducer<String, String> producer, String flushed) throws Exception {
+        for (int marker = 0; marker < 2; marker++) {
+            long offset =
+                    producer.send(new ProducerRecord<>(flushed, "marker")).get().offset();
+            for (int broker = 1; broker <= 3; broker++) {
+                NodeId node = NodeId.kafka(broker);
+                await(
+                        node + " did not write a checkpoint",
+                        () -> RecoveryPoints.on(trial.cluster(), node).of(flushed) > offset);
+            }
+        }
+    }
+
+    /** Until a restarted broker has registered, the others still describe the partitions as they were before the outage. */
+    private void awaitRegistration() throws InterruptedException {
+        await(
+                "The brokers did not come back",
+                () -> MetadataLog.isKnownTo(List.of(1, 2, 3), trial.bench().admin(), Duration.ofSeconds(2)));
+    }
+
+    private void awaitInSync(List<String> topics) throws InterruptedException {
+        new ReplicaProbe(trial.bench()).await(topics, TIMEOUT, "get all replicas in sync", ReplicaProbe::isFullyInSync);
+    }
+
+    /** A marker that is acknowledged now proves that the high watermark has passed every record that survived. */
+    private Set<String> read(String topic) throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        trial.cluster().bootstrapServers(),
+                        "linger.ms",
+                        0,
+                        "enable.metrics.push",
+                        false),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, "key", "marker")).get();
+        }
+        return TopicProbe.log(trial.bench(), topic).entries().stream()
+                .map(Event.LogEntry::value)
+                .collect(Collectors.toSet());
+    }
+
+    private static void await(String otherwise, Callable<Boolean> condition) throws InterruptedException {
+        if (!Eventually.holds(TIMEOUT, condition)) {
+            throw new ClusterException(otherwise + " within " + TIMEOUT.toSeconds() + " s.");
+        }
+    }
+}

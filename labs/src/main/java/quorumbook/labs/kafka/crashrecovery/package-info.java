@@ -1,0 +1,5 @@
+/** The exercise kafka/crash-recovery. */
+@NullMarked
+package quorumbook.labs.kafka.crashrecovery;
+
+import org.jspecify.annotations.NullMarked;

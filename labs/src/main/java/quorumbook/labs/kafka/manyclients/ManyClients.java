@@ -1,0 +1,200 @@
+package quorumbook.labs.kafka.manyclients;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.observe.MetadataLog;
+import quorumbook.labs.probe.MetricsProbe;
+
+/** The learner makes one broker fit for 2,000 clients at once: a higher connection limit, and a quota for one noisy client. */
+public final class ManyClients extends Exercise {
+    private static final int CLIENTS = 2_000;
+
+    /** The prompt's own clients, and the lab's, count towards the limit too. */
+    private static final int SUFFICIENT_LIMIT = CLIENTS + 100;
+
+    /** A quota is averaged over 11 s, so one of 200 KB/s allows 2.25 MB at once. */
+    private static final int BURST_BYTES = 3_000_000;
+
+    private static final long QUOTA_WINDOW_MILLIS = 8_000;
+    private static final List<Integer> CROWDS = List.of(20, 200, CLIENTS);
+    private static final NodeId BROKER = NodeId.kafka(1);
+    private static final String BURST = "two clients send 3 MB each";
+    private static final String CROWD = "2,000 clients connect";
+    private static final Note<Long> DELAY = Note.number("throttle time of ");
+    private static final Note<Long> BURST_MILLIS = Note.number("duration of the noisy burst");
+    private static final Note<Long> LIMIT = Note.number("connection limit");
+    private static final Note<Long> SERVED = Note.number("clients served");
+    private static final Note<Long> COUNTED = Note.number("connections counted by the broker");
+    private static final Note<Measurement> RUN = Measurement.note("run with clients: ");
+
+    public ManyClients() {
+        super(named("kafka/many-clients")
+                .on(KRaft.combined(1)
+                        .with(ServerSettings.DEFAULT
+                                .atFullSpeed()
+                                .with("max.connections.per.ip", 500)
+                                .withMetrics("kafka.server:type=socket-server-metrics,listener=CLIENT,*")))
+                .given(draw -> draw.word("noisy", "importer-").word("events", "events-"))
+                .trial(0, ManyClients::trial));
+    }
+
+    private static void trial(Trial trial) throws Exception {
+        Admin admin = trial.bench().admin();
+        String topic = trial.given("events") + "-" + trial.number();
+        Uuid id = admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
+                .topicId(topic)
+                .get();
+        trial.closeAtEnd(() -> admin.deleteTopics(List.of(topic)).all().get());
+        MetadataLog.isKnownToAll(admin, Duration.ofSeconds(10));
+        Traffic traffic = new Traffic(topic, id);
+        Endpoint broker = trial.cluster().client(BROKER);
+        try (Connections crowd = new Connections(broker, "app")) {
+            // The readers read this record. The partition may need a moment before it takes one.
+            Eventually.holds(
+                    Duration.ofSeconds(10),
+                    () -> crowd.growTo(1) == 1 && traffic.readAndWrite(crowd, 1).served() == 1);
+            trial.phase(BURST);
+            long delay = burst(traffic, broker, "app-" + trial.number());
+            trial.note(DELAY.of("app"), delay);
+            long begun = System.nanoTime();
+            trial.note(DELAY.of("noisy"), burst(traffic, broker, trial.given("noisy")));
+            trial.note(BURST_MILLIS, (System.nanoTime() - begun) / 1_000_000);
+            trial.continueIf(delay == 0);
+
+            trial.phase(CROWD);
+            trial.note(LIMIT, limit(admin));
+            for (int size : CROWDS) {
+                Traffic.Result result = traffic.readAndWrite(crowd, crowd.growTo(size));
+                trial.note(SERVED, (long) result.served());
+                trial.continueIf(result.served() == size);
+                trial.note(RUN.of(size), result.measurement());
+            }
+            Eventually.look(
+                            Duration.ofSeconds(5),
+                            () -> MetricsProbe.sum(trial.cluster(), BROKER, "", "connection-count")
+                                    .orElse(0.0),
+                            count -> count >= CLIENTS)
+                    .last()
+                    .ifPresent(count -> trial.note(COUNTED, Math.round(count)));
+        }
+    }
+
+    private static long burst(Traffic traffic, Endpoint broker, String clientId) throws InterruptedException {
+        try (Connections connection = new Connections(broker, clientId)) {
+            if (connection.growTo(1) == 0) {
+                throw new ClusterException(
+                        "The broker refused a connection. Are its limits very low? /reset restores them.");
+            }
+            return traffic.burst(connection, BURST_BYTES);
+        }
+    }
+
+    private static long limit(Admin admin) throws ExecutionException, InterruptedException {
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        return admin.describeConfigs(List.of(broker)).all().get().values().stream()
+                .flatMap(config ->
+                        Stream.of("max.connections.per.ip", "max.connections").map(config::get))
+                .mapToLong(entry -> Long.parseLong(entry.value()))
+                .min()
+                .orElseThrow();
+    }
+
+    @Override
+    public List<String> measurements(History history) {
+        History trial = Evidence.of(history).lastTrial().history();
+        Map<String, Measurement> runs = new LinkedHashMap<>();
+        CROWDS.forEach(size ->
+                RUN.of(size).in(trial).ifPresent(run -> runs.put(Measurement.grouped(size) + " clients", run)));
+        List<String> lines = new ArrayList<>(Measurement.chart("half write, half read", runs, Measurement::p50Micros));
+        COUNTED.in(trial)
+                .ifPresent(count ->
+                        lines.add("The broker's connection-count metric showed " + Measurement.grouped(count) + "."));
+        return lines;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String free = "others-are-not-throttled";
+        return List.of(
+                safety(free, "an ordinary client is not throttled", ManyClients::othersAreFree),
+                check("all-clients-are-served", "2,000 clients read and write at once", ManyClients::allAreServed)
+                        .after(free),
+                check(
+                                "noisy-client-is-throttled",
+                                "the noisy client is held to 200 KB/s",
+                                ManyClients::noisyIsThrottled)
+                        .after(free));
+    }
+
+    private static Verdict othersAreFree(Evidence evidence) {
+        Evidence phase = evidence.phase(BURST);
+        long delay = phase.get(DELAY.of("app"));
+        return delay == 0
+                ? pass("an ordinary client sent 3 MB without a delay")
+                : phase.expected("only {0} has a quota", evidence.given("noisy"))
+                        .see("kafka-configs --describe --entity-type clients")
+                        .actual(
+                                "another client was told to wait {0} ms. A default quota, or one for a user, applies to every client",
+                                delay);
+    }
+
+    private static Verdict allAreServed(Evidence evidence) {
+        Evidence phase = evidence.phase(CROWD);
+        long served = phase.get(SERVED);
+        if (served < CLIENTS) {
+            require(
+                    phase.get(LIMIT) < SUFFICIENT_LIMIT,
+                    "only {0} clients were served although the broker allows {1}. Is the machine busy, or ulimit -n low?",
+                    served,
+                    phase.get(LIMIT));
+            return phase.expected("2,000 connections at once")
+                    .see("/logs kafka1")
+                    .at(SERVED)
+                    .actual(
+                            "the broker took {0}. Its limit is {1}, and that includes the prompt's own connections",
+                            served, phase.get(LIMIT));
+        }
+        require(phase.get(COUNTED) >= CLIENTS, "the broker's metrics showed only {0} connections", phase.get(COUNTED));
+        return pass("the broker counted {0} connections, and answered each of the 2,000", phase.get(COUNTED));
+    }
+
+    private static Verdict noisyIsThrottled(Evidence evidence) {
+        Evidence phase = evidence.phase(BURST);
+        long delay = phase.get(DELAY.of("noisy"));
+        if (delay > 0) {
+            return pass("the broker told {0} to wait {1} ms", evidence.given("noisy"), delay);
+        }
+        require(
+                phase.get(BURST_MILLIS) < QUOTA_WINDOW_MILLIS,
+                "the machine is too busy: the noisy client was too slow to exceed a quota");
+        return phase.expected("client {0} is throttled above 204800 bytes per second", evidence.given("noisy"))
+                .see("kafka-configs --describe --entity-type clients")
+                .actual("it wrote 3 MB in {0} ms, and the broker did not slow it down", phase.get(BURST_MILLIS));
+    }
+}

@@ -1,0 +1,206 @@
+package quorumbook.labs.kafka.throughput;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+
+/**
+ * The learner tunes a producer for throughput, and another for latency. Each is compared with the defaults and with a tuned producer
+ * of ours in the same trial, so the verdict does not depend on the speed of the machine.
+ */
+public final class Throughput extends Exercise {
+    private static final String SETTINGS = "the settings are read";
+    private static final String FLOOD = "records are sent as fast as possible";
+    private static final String TRICKLE = "records are sent one at a time";
+    private static final List<String> METHODS = List.of("forThroughput", "forLatency");
+    private static final int ROUNDS = 3;
+    private static final Note<Measurement> RUN = Measurement.note("run of ");
+
+    private enum Producer {
+        DEFAULTS,
+        LEARNERS,
+        REFERENCE
+    }
+
+    public Throughput() {
+        super(named("kafka/throughput")
+                .on(KRaft.combined(3)
+                        .with(ServerSettings.DEFAULT.atFullSpeed().with("replica.lag.time.max.ms", 30_000)))
+                .given(draw -> draw.word("events", "events-"))
+                .trial(1, Throughput::trial));
+    }
+
+    private static void trial(Trial trial) throws Exception {
+        trial.phase(SETTINGS);
+        Worker worker = trial.worker("program");
+        List<Tuning> chosen = new ArrayList<>();
+        for (String method : METHODS) {
+            chosen.add(Tuning.parse(worker.call(Call.of(method).as("new java.util.TreeMap<Object, Object>({0})"))));
+        }
+        trial.closeWorkers();
+        trial.continueIf(chosen.stream().allMatch(tuning -> tuning.objection().isEmpty()));
+
+        try (Benchmark benchmark = new Benchmark(trial, trial.given("events") + "-" + trial.number())) {
+            trial.phase(FLOOD);
+            // Not recorded: the JIT compilers need this time.
+            benchmark.flood(Tuning.DEFAULTS);
+            benchmark.flood(Tuning.BATCHING);
+            for (int round = 0; round < ROUNDS; round++) {
+                trial.note(RUN.of(Producer.DEFAULTS), benchmark.flood(Tuning.DEFAULTS));
+                trial.note(RUN.of(Producer.LEARNERS), benchmark.flood(chosen.get(0)));
+                trial.note(RUN.of(Producer.REFERENCE), benchmark.flood(Tuning.BATCHING));
+            }
+            trial.phase(TRICKLE);
+            List<Measurement> runs = benchmark.trickle(List.of(Tuning.DEFAULTS, chosen.get(1), Tuning.IMMEDIATE));
+            Stream.of(Producer.values())
+                    .forEach(producer -> trial.note(RUN.of(producer), runs.get(producer.ordinal())));
+        }
+    }
+
+    @Override
+    public boolean comparesTimings() {
+        return true;
+    }
+
+    @Override
+    public List<String> measurements(History history) {
+        Evidence trial = Evidence.of(history).lastTrial();
+        if (trial.events(RUN.of(Producer.REFERENCE)).size() <= ROUNDS) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Measurement.chart("as fast as possible", medians(trial.phase(FLOOD)), Measurement::perSecond)
+                                .stream(),
+                        Measurement.chart("one at a time", medians(trial.phase(TRICKLE)), Measurement::p50Micros)
+                                .stream())
+                .toList();
+    }
+
+    private static Map<String, Measurement> medians(Evidence phase) {
+        Map<String, Measurement> rows = new LinkedHashMap<>();
+        rows.put("Kafka's defaults", median(phase, Producer.DEFAULTS));
+        rows.put("your settings", median(phase, Producer.LEARNERS));
+        rows.put("the lab's tuning", median(phase, Producer.REFERENCE));
+        return rows;
+    }
+
+    /** From slow to fast. */
+    private static List<Measurement> runs(Evidence phase, Producer producer) {
+        Note<Measurement> note = RUN.of(producer);
+        return phase.events(note).stream()
+                .map(note::read)
+                .sorted(Comparator.comparingLong(Measurement::perSecond))
+                .toList();
+    }
+
+    private static Measurement median(Evidence phase, Producer producer) {
+        List<Measurement> runs = runs(phase, producer);
+        return require(runs.stream().skip(runs.size() / 2).findFirst(), "a run was not recorded");
+    }
+
+    @Override
+    public List<Check> checks() {
+        String allowed = "settings-are-allowed";
+        return List.of(
+                check(
+                        allowed,
+                        "both methods return settings that keep acks=all",
+                        Checks.callable("forThroughput() and forLatency()", Throughput::allowed)),
+                check(
+                                "throughput-is-high",
+                                "your throughput is closer to a tuned producer's than to the defaults",
+                                Throughput::throughput)
+                        .after(allowed),
+                check(
+                                "latency-is-low",
+                                "your latency is closer to a tuned producer's than to the defaults",
+                                Throughput::latency)
+                        .after(allowed));
+    }
+
+    private static Verdict allowed(Evidence evidence) {
+        Evidence phase = evidence.phase(SETTINGS);
+        for (String method : METHODS) {
+            Event.Called call = require(phase.calls(method).stream().findFirst(), "{0}() was not called", method);
+            Optional<String> objection = Tuning.parse(call.value()).objection();
+            if (objection.isPresent()) {
+                return evidence.expected("{0}() returns only settings that the lesson lists", method)
+                        .see("/edit")
+                        .at(call)
+                        .actual("{0}", objection.get());
+            }
+        }
+        return pass("the settings are allowed");
+    }
+
+    /** The goal is the geometric mean of the two baselines. All of the learner's runs must agree on which side of it they are. */
+    private static Verdict throughput(Evidence evidence) {
+        Evidence phase = evidence.phase(FLOOD);
+        require(
+                Stream.of(Producer.values())
+                        .map(each -> runs(phase, each).size())
+                        .allMatch(Integer.valueOf(ROUNDS)::equals),
+                "a run was not recorded");
+        long slow = median(phase, Producer.DEFAULTS).perSecond();
+        long fast = median(phase, Producer.REFERENCE).perSecond();
+        long goal = Math.round(Math.sqrt((double) slow * fast));
+        require(
+                fast >= 2 * slow
+                        && runs(phase, Producer.DEFAULTS).get(ROUNDS - 1).perSecond() < goal
+                        && runs(phase, Producer.REFERENCE).get(0).perSecond() > goal,
+                "the machine is too noisy: the runs of the defaults and of the lab's tuned producer are not clearly apart");
+        long yours = median(phase, Producer.LEARNERS).perSecond();
+        if (yours >= goal) {
+            return pass(
+                    "{0} records/s; the goal on this machine was {1}",
+                    Measurement.grouped(yours), Measurement.grouped(goal));
+        }
+        require(
+                runs(phase, Producer.LEARNERS).get(ROUNDS - 1).perSecond() < goal,
+                "your runs were on both sides of the goal of {0} records/s",
+                Measurement.grouped(goal));
+        return phase.expected("at least {0} records/s on this machine", Measurement.grouped(goal))
+                .see("/edit")
+                .actual("forThroughput() reached {0} records/s", Measurement.grouped(yours));
+    }
+
+    /** The default linger.ms puts 5 ms between the two baselines, and the goal is half-way. */
+    private static Verdict latency(Evidence evidence) {
+        Evidence phase = evidence.phase(TRICKLE);
+        long slow = median(phase, Producer.DEFAULTS).p50Micros();
+        long fast = median(phase, Producer.REFERENCE).p50Micros();
+        require(
+                slow - fast >= Math.max(3_000, fast / 2),
+                "the machine is too noisy: the defaults and the lab's tuned producer are not clearly apart");
+        long goal = (slow + fast) / 2;
+        long yours = median(phase, Producer.LEARNERS).p50Micros();
+        return yours <= goal
+                ? pass(
+                        "a median of {0} ms; the goal on this machine was {1} ms",
+                        Measurement.millis(yours), Measurement.millis(goal))
+                : phase.expected("a median of at most {0} ms on this machine", Measurement.millis(goal))
+                        .see("/edit")
+                        .actual("with forLatency() a record took {0} ms", Measurement.millis(yours));
+    }
+}

@@ -1,0 +1,68 @@
+package quorumbook.labs.kafka.throughput;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import quorumbook.labs.kit.Message;
+
+/**
+ * The producer settings that a learner may choose. The producer runs in our JVM, so only these keys and values ever reach it: other
+ * settings can name classes to load.
+ */
+record Tuning(Map<String, String> settings) {
+    static final Tuning DEFAULTS = new Tuning(Map.of());
+    static final Tuning BATCHING = new Tuning(Map.of("batch.size", "524288", "linger.ms", "20"));
+    static final Tuning IMMEDIATE = new Tuning(Map.of("linger.ms", "0"));
+
+    private static final Map<String, Range> RANGES = Map.of(
+            "batch.size", new Range(0, 1_000_000),
+            "linger.ms", new Range(0, 200),
+            "buffer.memory", new Range(1 << 20, 32 << 20),
+            "max.in.flight.requests.per.connection", new Range(1, 5));
+
+    private record Range(long least, long most) {
+        boolean has(String value) {
+            return value.matches("\\d{1,9}") && Long.parseLong(value) >= least && Long.parseLong(value) <= most;
+        }
+    }
+
+    /** @param shown a map as {@code toString} prints it */
+    static Tuning parse(String shown) {
+        Map<String, String> settings = new TreeMap<>();
+        for (String entry : shown.replaceAll("^\\{|}$", "").split(", ", -1)) {
+            String[] parts = entry.split("=", 2);
+            if (!entry.isEmpty()) {
+                settings.put(parts[0], parts.length == 2 ? parts[1] : "");
+            }
+        }
+        return new Tuning(settings);
+    }
+
+    /** Why the lab does not run it, if so. */
+    Optional<String> objection() {
+        return settings.entrySet().stream()
+                .flatMap(each -> objection(each.getKey(), each.getValue()).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> objection(String key, String value) {
+        Optional<String> rule = switch (key) {
+            case "acks" -> unless(value.matches("all|-1"), "acks must stay all, or an acknowledged record can be lost");
+            case "compression.type" ->
+                unless(value.matches("none|gzip|snappy|lz4|zstd"), "use none, gzip, snappy, lz4 or zstd");
+            default -> {
+                Range range = RANGES.get(key);
+                yield range == null
+                        ? Optional.of("this is not one of the settings that the lesson lists")
+                        : unless(
+                                range.has(value),
+                                Message.of("use a whole number from {0} to {1}", range.least(), range.most()));
+            }
+        };
+        return rule.map(why -> Message.of("{0}={1}: {2}", key, value, why));
+    }
+
+    private static Optional<String> unless(boolean allowed, String why) {
+        return allowed ? Optional.empty() : Optional.of(why);
+    }
+}

@@ -1,0 +1,72 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Note;
+
+/**
+ * The result of one run of a benchmark.
+ *
+ * @param perSecond acknowledged records per second
+ * @param p50Micros the median time from a request to its answer
+ */
+public record Measurement(long perSecond, long p50Micros, long p99Micros) {
+    private static final int BAR = 22;
+
+    /** @param latencies in nanoseconds, of all requests or of a sample */
+    public static Measurement of(long records, Duration took, Collection<Long> latencies) {
+        List<Long> sorted = latencies.stream().sorted().toList();
+        return new Measurement(
+                Math.round(records * 1e9 / Math.max(1, took.toNanos())),
+                percentile(sorted, 50),
+                percentile(sorted, 99));
+    }
+
+    /** By nearest rank. */
+    private static long percentile(List<Long> sorted, int percent) {
+        return sorted.isEmpty() ? 0 : sorted.get((int) Math.ceil(sorted.size() * percent / 100.0) - 1) / 1_000;
+    }
+
+    public static Note<Measurement> note(String name) {
+        return new Note<>(
+                name,
+                text -> {
+                    long[] fields = Stream.of(text.split(" ", -1))
+                            .mapToLong(Long::parseLong)
+                            .toArray();
+                    return new Measurement(fields[0], fields[1], fields[2]);
+                },
+                run -> run.perSecond + " " + run.p50Micros + " " + run.p99Micros);
+    }
+
+    /** {@code 1.5}, for 1,500 microseconds. */
+    public static String millis(long micros) {
+        return String.format(Locale.ROOT, "%.1f", micros / 1e3);
+    }
+
+    /** {@code 12,000}. */
+    public static String grouped(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    /** A table of the runs, in the map's order, with a bar for one of their figures. It has no lines if there are no runs. */
+    public static List<String> chart(
+            String title, Map<String, Measurement> runs, java.util.function.ToLongFunction<Measurement> bar) {
+        if (runs.isEmpty()) {
+            return List.of();
+        }
+        String row = "%-22s %10s %8s %8s  %s";
+        long longest = Math.max(1, runs.values().stream().mapToLong(bar).max().orElseThrow());
+        List<String> lines = new ArrayList<>(List.of(
+                row.formatted(title, "records/s", "p50 ms", "p99 ms", "").stripTrailing()));
+        runs.forEach((name, run) -> lines.add(row.formatted(
+                "  " + name, grouped(run.perSecond), millis(run.p50Micros), millis(run.p99Micros), "#".repeat((int)
+                                Math.max(1, bar.applyAsLong(run) * BAR / longest)))));
+        return lines;
+    }
+}

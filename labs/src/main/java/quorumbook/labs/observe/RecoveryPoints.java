@@ -1,0 +1,26 @@
+package quorumbook.labs.observe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+
+/** How far a broker has flushed each of its logs to disk, according to its last checkpoint. */
+public record RecoveryPoints(String checkpoint) {
+    public static RecoveryPoints on(Cluster cluster, NodeId broker) {
+        return new RecoveryPoints(cluster.dataFile(broker, "recovery-point-offset-checkpoint")
+                .map(file -> new String(file, UTF_8))
+                .orElse(""));
+    }
+
+    /** The first offset of partition 0 that is not flushed. After two header lines, the file has "topic partition offset". */
+    public long of(String topic) {
+        String prefix = topic + " 0 ";
+        return checkpoint
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .mapToLong(line -> Long.parseLong(line.substring(prefix.length())))
+                .findFirst()
+                .orElse(0);
+    }
+}

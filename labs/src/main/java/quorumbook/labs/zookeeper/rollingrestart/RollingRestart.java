@@ -1,0 +1,208 @@
+package quorumbook.labs.zookeeper.rollingrestart;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Actions;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Deadline;
+import quorumbook.labs.kit.Elections;
+import quorumbook.labs.kit.Ensembles;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Load;
+import quorumbook.labs.kit.Prediction;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Znodes;
+import quorumbook.labs.observe.CurrentEpochs;
+import quorumbook.labs.probe.EnsembleProbe;
+
+/** The learner restarts three servers, one at a time and the leader last, while a client writes. */
+public final class RollingRestart extends Exercise {
+    /** The same in every attempt, because a submission names its servers. Not the last by number, so that the order matters. */
+    private static final NodeId LEADER = NodeId.zk(2);
+
+    private static final List<NodeId> SERVERS = List.of(NodeId.zk(1), LEADER, NodeId.zk(3));
+    private static final Question<Optional<NodeId>> WHO_LEADS =
+            new Question<>("leader", "Which server is the leader now?", AnswerType.serverOrNone());
+    private static final Note<Long> FIRST_EPOCH = Note.number("first epoch");
+
+    public RollingRestart() {
+        super(named("zookeeper/rolling-restart")
+                .on(Ensemble.of(3).stopped())
+                .given(draw -> draw.word("counter", "/counter-"))
+                .setUp(RollingRestart::setUp)
+                .asks(WHO_LEADS)
+                .inspect(RollingRestart::inspect));
+    }
+
+    private static void setUp(Bench bench) throws Exception {
+        Ensembles.start(bench.cluster(), LEADER, NodeId.zk(1), LEADER);
+        Ensembles.start(bench.cluster(), LEADER, NodeId.zk(3));
+        long epoch = Long.parseLong(CurrentEpochs.on(bench.cluster()).getOrDefault(LEADER, "0"));
+        bench.journal().note(at -> FIRST_EPOCH.event(at, epoch));
+        String path = bench.given().value("counter");
+        Znodes.recreate(bench, path, "0");
+        Counter counter = new Counter(bench.cluster().connectString(), path);
+        Load.start(bench, counter, counter);
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
+        return EnsembleProbe.situation(bench);
+    }
+
+    private static List<Event> inspect(Bench bench) throws InterruptedException {
+        List<Event> seen = new ArrayList<>(EnsembleProbe.earlierLeaders(bench));
+        seen.addAll(EnsembleProbe.inspect(bench));
+        if (SERVERS.stream().allMatch(server -> bench.cluster().condition(server) == Condition.RUNNING)) {
+            // So that the gap of the last election is over, and is counted.
+            Load.of(bench).awaitWrite(Duration.ofSeconds(5));
+        }
+        seen.addAll(Load.of(bench).totals(bench.clock().instant()));
+        return seen;
+    }
+
+    @Override
+    public List<String> measurements(History history) {
+        return Load.describe(history);
+    }
+
+    @Override
+    public List<Check> checks() {
+        String restarted = "each-server-was-restarted";
+        String single = "one-down-at-a-time";
+        String last = "leader-went-last";
+        return List.of(
+                check(
+                        "leader-was-named",
+                        "you named the leader before the first restart",
+                        RollingRestart::leaderWasNamed),
+                check(
+                        restarted,
+                        "each server was stopped cleanly and started again, once",
+                        RollingRestart::eachWasRestarted),
+                check(single, "you stopped one server at a time", RollingRestart::oneDownAtATime)
+                        .after(restarted),
+                check(last, "the leader was restarted last", RollingRestart::leaderWentLast)
+                        .after(single),
+                check(
+                                "majority-was-kept",
+                                "each follower was back before the next server stopped",
+                                RollingRestart::majorityWasKept)
+                        .after(last));
+    }
+
+    private static Verdict leaderWasNamed(Evidence evidence) {
+        Evidence before = evidence.actions().first().map(evidence::before).orElse(evidence);
+        Deadline deadline = Deadline.within(before, "the first restart");
+        Verdict inTime = deadline.metBy(evidence, WHO_LEADS);
+        if (inTime.outcome() != Verdict.Outcome.PASS) {
+            return inTime;
+        }
+        Prediction<Optional<NodeId>> named = WHO_LEADS.answer(evidence, deadline);
+        return EnsembleProbe.STATE.of(LEADER).in(named.event()).equals(Optional.of("leader"))
+                ? named.compare(Optional.of(LEADER), "{0} was the leader; zkServer.sh status shows it", LEADER)
+                : unknownThen("/reset", "the servers had elected another leader by themselves");
+    }
+
+    private static Verdict eachWasRestarted(Evidence evidence) {
+        for (NodeId server : SERVERS) {
+            Actions actions = evidence.actions().on(server);
+            List<Verb> verbs = actions.all().stream().map(Actions::verb).toList();
+            if (!List.of(List.of(Verb.RESTARTED), List.of(Verb.STOPPED, Verb.STARTED))
+                    .contains(verbs)) {
+                Failure failure = evidence.expected("{0} is restarted, or stopped and started, once", server);
+                return verbs.isEmpty()
+                        ? failure.see("zkServer.sh status").actual("{0} was not restarted", server)
+                        : failure.at(actions.last().orElseThrow()).actual("{0}", actions.descriptions());
+            }
+        }
+        return pass("{0}", evidence.actions().descriptions());
+    }
+
+    private static Verdict oneDownAtATime(Evidence evidence) {
+        List<Event.Done> actions = evidence.actions().all();
+        for (int each = 1; each < actions.size(); each++) {
+            Event.Done previous = actions.get(each - 1);
+            if (Actions.verb(previous) == Verb.STOPPED && Actions.verb(actions.get(each)) != Verb.STARTED) {
+                return evidence.expected("2 of 3 servers run at all times")
+                        .at(previous, actions.get(each))
+                        .actual(
+                                "{0} went down while {1} was stopped, so there was no majority; /reset starts again",
+                                Actions.node(actions.get(each)), Actions.node(previous));
+            }
+        }
+        return pass("no two servers were stopped at once");
+    }
+
+    private static Verdict leaderWentLast(Evidence evidence) {
+        List<NodeId> order = evidence.actions().nodes().stream().distinct().toList();
+        Elections elections = new Elections(evidence);
+        Event.Done first = evidence.actions().on(LEADER).first().orElseThrow();
+        Event.Done begin = evidence.actions().first().orElseThrow();
+        if (elections.leaders().stream()
+                .filter(led -> led.at().isBefore(begin.at()))
+                .anyMatch(led -> !led.server().equals(LEADER))) {
+            return unknownThen(
+                    "/reset", "the servers had elected another leader by themselves: {0}", elections.describeLeaders());
+        }
+        return order.indexOf(LEADER) == order.size() - 1
+                ? pass("in the order {0}", order)
+                : evidence.expected("the leader, {0}, is restarted after both followers", LEADER)
+                        .at(first)
+                        .actual("the order was {0}, which can force a second election; /reset starts again", order);
+    }
+
+    /** A follower that joined the first epoch again was back while the first leader still had its majority. */
+    private static Verdict majorityWasKept(Evidence evidence) {
+        Elections elections = new Elections(evidence);
+        elections.requireSettled();
+        List<NodeId> order = evidence.actions().nodes().stream().distinct().toList();
+        for (int each = 1; each < order.size(); each++) {
+            NodeId follower = order.get(each - 1);
+            Note<Long> joined = EnsembleProbe.JOINED.of(follower);
+            if (evidence.events(joined).stream().map(joined::read).noneMatch(evidence.get(FIRST_EPOCH)::equals)) {
+                Event.Done next = evidence.actions().on(order.get(each)).first().orElseThrow();
+                Instant back = require(
+                        Stream.concat(
+                                        evidence.events(joined).stream().map(Event::at),
+                                        elections.leaders().stream()
+                                                .filter(led -> led.server().equals(follower))
+                                                .map(Event::at))
+                                .min(Comparator.naturalOrder()),
+                        "the log of {0} does not say when it was back",
+                        follower);
+                return next.at().isBefore(back)
+                        ? evidence.expected("{0} is a follower again before {1} stops", follower, order.get(each))
+                                .at(next)
+                                .actual(
+                                        "{0} was still starting, so only one server of three was in service; /reset starts again",
+                                        follower)
+                        : unknownThen(
+                                "/reset", "the servers elected again by themselves: {0}", elections.describeLeaders());
+            }
+        }
+        return pass("both followers rejoined {0} before it was restarted", LEADER);
+    }
+}
