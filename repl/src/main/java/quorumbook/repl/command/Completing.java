@@ -40,6 +40,9 @@ final class Completing {
         if (language == Language.KAFKA) {
             return kafka(before, word);
         }
+        if (language == Language.ZK_SERVER) {
+            return zkServer(before, word);
+        }
         List<Suggestion> java = new ArrayList<>(vocabulary().java(input, cursor));
         if (before.strip().length() <= 6
                 && word == before.length() - before.stripLeading().length()) {
@@ -111,6 +114,17 @@ final class Completing {
                 .filter(child -> child.startsWith(begun.substring(slash + 1)))
                 .map(child -> new Suggestion(word, begun.substring(0, slash + 1) + child, false, "", ""))
                 .toList();
+    }
+
+    private List<Suggestion> zkServer(String before, int word) {
+        List<String> typed = new Words(before.substring(0, word)).all();
+        if (typed.isEmpty()) {
+            return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);
+        }
+        Stream<String> choices = typed.stream().anyMatch(ZkServerScript.ACTIONS::contains)
+                ? Nodes.names(desk).stream().filter(node -> node.startsWith("zk"))
+                : ZkServerScript.ACTIONS.stream();
+        return beginningWith(choices, before.substring(word), word);
     }
 
     private List<Suggestion> kafka(String before, int word) {

@@ -119,6 +119,7 @@ public final class Dialogue implements Conversation {
         return switch (language) {
             case COMMAND -> command(input.substring(1));
             case SHELL -> translated(input);
+            case ZK_SERVER -> zkServer(input);
             case ZK -> turn(zk(input));
             case KAFKA -> afterMetadataHasSpread(kafka(input));
             case JAVA -> afterMetadataHasSpread(java(input));
@@ -146,6 +147,15 @@ public final class Dialogue implements Conversation {
             desk.screen().show(Page.of(Span.faint(translation.message())));
         }
         return answer(translation.equivalent().get());
+    }
+
+    private Turn zkServer(String input) throws InterruptedException {
+        new ZkServerScript(desk, (command, server) -> {
+                    desk.typed("/" + command.name() + " " + server);
+                    command.run(desk, new Words(server.toString()));
+                })
+                .run(input);
+        return Turn.DONE;
     }
 
     private boolean java(String input) throws InterruptedException {

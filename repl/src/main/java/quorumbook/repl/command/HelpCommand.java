@@ -50,6 +50,7 @@ final class HelpCommand implements Command {
         String name = words.first().startsWith("/") ? words.first().substring(1) : words.first();
         String topic = name.replaceFirst("\\(.*", "")
                 .replaceFirst("^kafka-.*", "kafka")
+                .replaceFirst("^zkServer.*", "zk")
                 .replace("bootstrapServers", "connectString");
         if (TOPICS.contains(topic)) {
             return Reply.done(topic(topic));

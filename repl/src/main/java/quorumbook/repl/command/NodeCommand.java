@@ -99,7 +99,7 @@ final class NodeCommand implements Command {
     }
 
     @Override
-    public Reply run(Desk desk, Words words) throws Exception {
+    public Reply run(Desk desk, Words words) throws InterruptedException {
         Attempt attempt = desk.attempt();
         if (words.isEmpty()) {
             return Reply.refused("Which server? " + "/" + name + " "

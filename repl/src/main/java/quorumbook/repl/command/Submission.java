@@ -140,7 +140,7 @@ public final class Submission {
                 .map(input -> switch (Language.of(input)) {
                     case ZK, KAFKA -> general(input, names);
                     case JAVA -> java.general(input);
-                    case COMMAND, SHELL -> input;
+                    case COMMAND, ZK_SERVER, SHELL -> input;
                 })
                 .toList();
     }

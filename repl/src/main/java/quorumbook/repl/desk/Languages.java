@@ -277,6 +277,21 @@ public final class Languages implements AutoCloseable {
         }
     }
 
+    /** A command that the prompt runs itself, and that returns its output. */
+    @FunctionalInterface
+    public interface BuiltIn {
+        List<String> run() throws InterruptedException;
+    }
+
+    /** Runs the command, and sends its output through the line's filters as a tool's output is sent. */
+    public void print(Pipeline line, BuiltIn command) throws InterruptedException {
+        Pipes.Tool printing = () -> {
+            command.run().forEach(each -> tools.pipes().out(each + "\n"));
+            return 0;
+        };
+        tools.pipes().run(line, printing, () -> {});
+    }
+
     /** The lines that the command line gives its tool, from a file or from itself. */
     public Optional<List<String>> input(Pipeline line) {
         return tools.pipes().input(line);

@@ -105,7 +105,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
 
     private static boolean continuesBelow(String command) {
         Language language = Language.of(command);
-        return (language == Language.KAFKA || language == Language.SHELL) && ShellCommand.isUnfinished(command);
+        return (language == Language.KAFKA || language == Language.ZK_SERVER || language == Language.SHELL)
+                && ShellCommand.isUnfinished(command);
     }
 
     private int endOfJava(List<String> lines, int start) {

@@ -7,6 +7,8 @@ public enum Language {
     COMMAND,
     ZK,
     KAFKA,
+    /** A call of {@code zkServer.sh}, which {@link ZkServerLine} reads. */
+    ZK_SERVER,
     /** A line meant for a shell or for zkCli, which {@link ShellLines} translates or explains. */
     SHELL,
     JAVA;
@@ -25,6 +27,9 @@ public enum Language {
         String line = input.stripLeading().lines().findFirst().orElse("").stripTrailing();
         if (KAFKA_LINE.matcher(line).lookingAt()) {
             return KAFKA;
+        }
+        if (ZkServerLine.isOne(line)) {
+            return ZK_SERVER;
         }
         if (ShellLines.translate(line).isPresent()) {
             return SHELL;

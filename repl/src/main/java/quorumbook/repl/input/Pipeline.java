@@ -45,7 +45,7 @@ public record Pipeline(
         Pipeline pipeline =
                 new Pipeline(parts.get(0).text(), whole.input(), Optional.empty(), List.of(), Optional.empty());
         int next = 1;
-        if (!isZk && Language.of(pipeline.command) != Language.KAFKA) {
+        if (Language.of(typed) == Language.KAFKA && Language.of(pipeline.command) != Language.KAFKA) {
             pipeline = fedBy(ShellWords.of(pipeline.command), parts);
             next = 2;
         }

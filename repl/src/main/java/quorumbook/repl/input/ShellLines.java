@@ -20,8 +20,8 @@ public final class ShellLines {
     private record Rule(Pattern pattern, Function<Matcher, Translation> translation) {}
 
     private static final String NO_SHELL = "This prompt is not a shell. ";
-    private static final String SCRIPT = "(?:sudo\\s+)?(?:(?:ba)?sh\\s+)?" + Language.FOLDERS;
-    private static final String EXTENSION = "(?:\\.sh|\\.cmd|\\.bat)";
+    static final String SCRIPT = "(?:sudo\\s+)?(?:(?:ba)?sh\\s+)?" + Language.FOLDERS;
+    static final String EXTENSION = "(?:\\.sh|\\.cmd|\\.bat)";
 
     /** After a word such as {@code cat} or {@code set}, these show that the word is a Java variable or type. */
     private static final String NOT_JAVA =
@@ -44,9 +44,6 @@ public final class ShellLines {
             rule(SCRIPT + "zkCli" + EXTENSION + "?(?:\\s+-server\\s+(\\S+))?(?:\\s+([a-z].*))?", ShellLines::zkCli),
             rule(SCRIPT + "zookeeper-shell" + EXTENSION + "?(?:\\s+(\\S+))?(?:\\s+([a-z].*))?", ShellLines::zkCli),
             rule(SCRIPT + "zkCli" + EXTENSION + ".*", line -> explainZk()),
-            rule(
-                    SCRIPT + "zkServer" + EXTENSION + "?(?:\\s+([a-z]+).*|\\s+-.*)?",
-                    line -> service(line.group(1), "zk1")),
             rule(
                     SCRIPT + "(zookeeper|kafka)-server-(start|stop)\\b.*",
                     line -> service(line.group(2), node(line.group(1)))),
@@ -74,7 +71,7 @@ public final class ShellLines {
                     line -> explain(NO_SHELL + "Use another terminal; /help lists what works here.")));
 
     /** No such line is longer, and the patterns backtrack. */
-    private static final int LONGEST = 4096;
+    static final int LONGEST = 4096;
 
     private ShellLines() {}
 

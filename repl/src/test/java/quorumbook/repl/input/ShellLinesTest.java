@@ -14,7 +14,7 @@ class ShellLinesTest {
             [zk: localhost:2181(CONNECTED) 0] ls /   ~ ls /
             $ kafka-topics.sh --list                 ~ kafka-topics.sh --list
             bin/zkCli.sh -server localhost:2181 ls / ~ zk -server localhost:2181 ls /
-            $ZK_HOME/bin/zkServer.sh status          ~ /cluster
+            service zookeeper status                 ~ /cluster
             echo ruok | nc localhost 2181            ~ zk ruok
             help                                     ~ /help
             """)
@@ -27,7 +27,6 @@ class ShellLinesTest {
     @CsvSource(delimiter = '~', textBlock = """
             zkCli.sh -server 127.0.0.1:2181       ~ zk ls /
             zookeeper-shell.sh localhost:2181     ~ zk ls /
-            ./zkServer.sh start                   ~ /start zk1
             sudo systemctl restart zookeeper      ~ /restart zk1
             service kafka stop                    ~ /stop kafka1
             bin/kafka-server-start.sh config/a    ~ /start kafka1
