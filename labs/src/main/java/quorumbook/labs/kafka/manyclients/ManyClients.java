@@ -85,14 +85,18 @@ public final class ManyClients extends Exercise {
             long begun = System.nanoTime();
             trial.note(DELAY.of("noisy"), burst(traffic, broker, trial.given("noisy")));
             trial.note(BURST_MILLIS, (System.nanoTime() - begun) / 1_000_000);
-            trial.continueIf(delay == 0);
+            if (delay > 0) {
+                return;
+            }
 
             trial.phase(CROWD);
             trial.note(LIMIT, limit(admin));
             for (int size : CROWDS) {
                 Traffic.Result result = traffic.readAndWrite(crowd, crowd.growTo(size));
                 trial.note(SERVED, (long) result.served());
-                trial.continueIf(result.served() == size);
+                if (result.served() < size) {
+                    return;
+                }
                 trial.note(RUN.of(size), result.measurement());
             }
             Eventually.look(
