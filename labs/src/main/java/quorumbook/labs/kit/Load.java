@@ -45,7 +45,7 @@ public final class Load implements AutoCloseable {
         void write(long number) throws Exception;
     }
 
-    private Load(AutoCloseable client, Write write) {
+    Load(AutoCloseable client, Write write) {
         this.client = client;
         this.write = write;
         this.background = Background.repeat("load", step -> step());

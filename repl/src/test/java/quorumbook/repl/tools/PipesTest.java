@@ -20,6 +20,15 @@ class PipesTest {
     private final Heard heard = new Heard();
     private final Pipes pipes = new Pipes(heard, new ToolFiles.InMemory());
 
+    @Test
+    void aToolsJsonFileIsPassedAsItsInput() {
+        Pipeline line = parse("kafka-reassign-partitions --reassignment-json-file 'my plan.json' --execute");
+
+        assertThat(line.command()).isEqualTo("kafka-reassign-partitions --reassignment-json-file /dev/stdin --execute");
+        assertThat(line.inputFile()).contains("my plan.json");
+        assertThat(parse("kafka-delete-records --offset-json-file /dev/stdin").inputFile()).isEmpty();
+    }
+
     private static Pipeline parse(String line) {
         return Pipeline.parse(line, UnaryOperator.identity());
     }
