@@ -9,6 +9,7 @@ tracks:
   - name: zookeeper
     title: ZooKeeper
     lessons:
+      - introduction
       - tree
       - node-kinds
       - compare-and-set
