@@ -30,6 +30,7 @@ tracks:
   - name: kafka
     title: Kafka
     lessons:
+      - introduction
       - topics-and-order
       - acks
       - n-minus-one
