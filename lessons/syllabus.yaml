@@ -1,41 +1,56 @@
-# The order of the lessons, and the only place where it is written.
+# The order of the lessons, and the only place where it is written. docs/courses.md describes the format.
 # A track is a folder beside this file; a lesson is a Markdown file in it: zookeeper/tree is zookeeper/tree.md.
+# Difficulty and minutes are estimates for a learner who has done the earlier lessons.
 tracks:
   - name: welcome
     title: Welcome
     lessons:
-      - first-steps
+      - {name: first-steps, difficulty: easy, minutes: 5}
 
   - name: zookeeper
     title: ZooKeeper
-    lessons:
-      - introduction
-      - tree
-      - node-kinds
-      - compare-and-set
-      - sessions
-      - one-shot-watches
-      - install
-      - rolling-restart
-      - first-start
-      - later-election
-      - epoch-beats-zxid
-      - lock
-      - naming
-      - configuration
-      - membership
-      - discovery
-      - load-balancing
+    chapters:
+      - title: The tree
+        lessons:
+          - {name: introduction, difficulty: easy, minutes: 5}
+          - {name: tree, difficulty: easy, minutes: 10}
+          - {name: node-kinds, difficulty: easy, minutes: 15}
+      - title: Java clients
+        lessons:
+          - {name: one-shot-watches, difficulty: medium, minutes: 30}
+          - {name: compare-and-set, difficulty: hard, minutes: 40}
+          - {name: sessions, difficulty: hard, minutes: 40}
+      - title: The ensemble
+        lessons:
+          - {name: install, difficulty: medium, minutes: 25}
+          - {name: rolling-restart, difficulty: easy, minutes: 10}
+          - {name: first-start, difficulty: easy, minutes: 15}
+          - {name: later-election, difficulty: medium, minutes: 25}
+          - {name: epoch-beats-zxid, difficulty: medium, minutes: 15}
+      - title: What ZooKeeper is used for
+        lessons:
+          - {name: naming, difficulty: medium, minutes: 30}
+          - {name: configuration, difficulty: medium, minutes: 30}
+          - {name: membership, difficulty: medium, minutes: 30}
+          - {name: discovery, difficulty: hard, minutes: 40}
+          - {name: load-balancing, difficulty: hard, minutes: 40}
+          - {name: lock, difficulty: hard, minutes: 60}
 
   - name: kafka
     title: Kafka
-    lessons:
-      - introduction
-      - topics-and-order
-      - acks
-      - n-minus-one
-      - crash-recovery
-      - controller-election
-      - add-a-broker
-      - throughput
-      - many-clients
+    chapters:
+      - title: First steps
+        lessons:
+          - {name: introduction, difficulty: easy, minutes: 5}
+          - {name: topics-and-order, difficulty: medium, minutes: 25}
+      - title: Durability
+        lessons:
+          - {name: acks, difficulty: medium, minutes: 30}
+          - {name: n-minus-one, difficulty: medium, minutes: 20}
+          - {name: crash-recovery, difficulty: medium, minutes: 15}
+          - {name: controller-election, difficulty: medium, minutes: 15}
+      - title: Scale
+        lessons:
+          - {name: add-a-broker, difficulty: medium, minutes: 20}
+          - {name: throughput, difficulty: medium, minutes: 15}
+          - {name: many-clients, difficulty: easy, minutes: 15}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The order of the lessons; {@code syllabus.yaml} is the only place where it is written.
@@ -21,15 +22,35 @@ public record Syllabus(List<Track> tracks, int javaLevel, boolean showsAnswers, 
         this(tracks, USUAL_JAVA_LEVEL, true, Map.of());
     }
 
-    /** A chapter of lessons that belong together. */
-    public record Track(String name, String title, List<LessonId> lessons) {
+    /** The lessons on one subject. A track that names no chapters has a single one without a title. */
+    public record Track(String name, String title, List<Chapter> chapters) {
         public Track {
-            lessons = List.copyOf(lessons);
-            if (lessons.isEmpty()) {
+            chapters = List.copyOf(chapters);
+            if (chapters.stream().allMatch(chapter -> chapter.entries().isEmpty())) {
                 throw new LessonException("track '" + name + "' has no lessons; list one or take the track out");
             }
         }
+
+        public List<LessonId> lessons() {
+            return chapters.stream()
+                    .flatMap(chapter -> chapter.lessons().stream())
+                    .toList();
+        }
     }
+
+    /** Consecutive lessons of a track. */
+    public record Chapter(Optional<String> title, List<Entry> entries) {
+        public Chapter {
+            entries = List.copyOf(entries);
+        }
+
+        public List<LessonId> lessons() {
+            return entries.stream().map(Entry::id).toList();
+        }
+    }
+
+    /** A lesson as the syllabus lists it, with the author's estimates for a learner who has done the earlier ones. */
+    public record Entry(LessonId id, Optional<Difficulty> difficulty, OptionalInt minutes) {}
 
     /** The name of the file in the folder of lessons. */
     public static final String FILE = "syllabus.yaml";
@@ -87,6 +108,11 @@ public record Syllabus(List<Track> tracks, int javaLevel, boolean showsAnswers, 
                 .filter(id -> id.toString().startsWith(text) || id.name().startsWith(text))
                 .toList();
         return begun.size() == 1 ? Optional.of(begun.get(0)) : Optional.empty();
+    }
+
+    /** What to type for that lesson: its name, or its full id if the name would find a lesson of another track. */
+    public String shortName(LessonId id) {
+        return find(id.name()).equals(Optional.of(id)) ? id.name() : id.toString();
     }
 
     /** The listed lessons whose names are most like the text, nearest first; for "did you mean". */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -60,21 +61,84 @@ final class SyllabusReader {
     }
 
     private Syllabus.Track track(Node node) {
-        Map<String, Node> track = mapping(node, "a track", List.of("name", "title", "lessons"));
+        Map<String, Node> track = mapping(node, "a track", List.of("name", "title", "lessons", "chapters"));
         Node named = Optional.ofNullable(track.get("name"))
                 .orElseThrow(() -> error(node.getStartMark(), "this track has no name; add 'name: TRACK'"));
         String name = text(named);
         if (!LessonId.isWord(name)) {
             throw notAName(named);
         }
-        List<LessonId> lessons = list(track.get("lessons")).stream()
-                .map(lesson -> lesson(name, lesson))
-                .toList();
-        if (lessons.isEmpty()) {
+        List<Syllabus.Chapter> chapters = chapters(name, track);
+        if (chapters.isEmpty()) {
             throw error(node.getStartMark(), "track '" + name + "' has no lessons; list one or take the track out");
         }
         return new Syllabus.Track(
-                name, Optional.ofNullable(track.get("title")).map(this::text).orElse(name), lessons);
+                name, Optional.ofNullable(track.get("title")).map(this::text).orElse(name), chapters);
+    }
+
+    private List<Syllabus.Chapter> chapters(String name, Map<String, Node> track) {
+        Node lessons = track.get("lessons");
+        if (!track.containsKey("chapters")) {
+            List<Syllabus.Entry> entries = entries(name, lessons);
+            return entries.isEmpty() ? List.of() : List.of(new Syllabus.Chapter(Optional.empty(), entries));
+        }
+        if (lessons != null) {
+            throw error(
+                    lessons.getStartMark(),
+                    "track '" + name + "' has both lessons and chapters; move these lessons into a chapter");
+        }
+        return list(track.get("chapters")).stream()
+                .map(chapter -> chapter(name, chapter))
+                .toList();
+    }
+
+    private Syllabus.Chapter chapter(String track, Node node) {
+        Map<String, Node> chapter = mapping(node, "a chapter", List.of("title", "lessons"));
+        String title = Optional.ofNullable(chapter.get("title"))
+                .map(this::text)
+                .filter(text -> !text.isBlank())
+                .orElseThrow(() -> error(node.getStartMark(), "this chapter has no title; add 'title: TITLE'"));
+        List<Syllabus.Entry> entries = entries(track, chapter.get("lessons"));
+        if (entries.isEmpty()) {
+            throw error(
+                    node.getStartMark(), "chapter '" + title + "' has no lessons; list one or take the chapter out");
+        }
+        return new Syllabus.Chapter(Optional.of(title), entries);
+    }
+
+    private List<Syllabus.Entry> entries(String track, @Nullable Node lessons) {
+        return list(lessons).stream().map(lesson -> entry(track, lesson)).toList();
+    }
+
+    /** Either a name alone, or a mapping that has the name and the estimates. */
+    private Syllabus.Entry entry(String track, Node node) {
+        if (!(node instanceof MappingNode)) {
+            return new Syllabus.Entry(lesson(track, node), Optional.empty(), OptionalInt.empty());
+        }
+        Map<String, Node> entry = mapping(node, "a lesson", List.of("name", "difficulty", "minutes"));
+        Node name = Optional.ofNullable(entry.get("name"))
+                .orElseThrow(() -> error(node.getStartMark(), "this lesson has no name; add 'name: LESSON'"));
+        Node minutes = entry.get("minutes");
+        return new Syllabus.Entry(
+                lesson(track, name),
+                Optional.ofNullable(entry.get("difficulty")).map(this::difficulty),
+                minutes == null ? OptionalInt.empty() : OptionalInt.of(minutes(minutes)));
+    }
+
+    private Difficulty difficulty(Node node) {
+        return Difficulty.parse(text(node))
+                .orElseThrow(() -> error(
+                        node.getStartMark(), "'" + text(node) + "' is not a difficulty; write easy, medium or hard"));
+    }
+
+    private int minutes(Node node) {
+        String text = text(node);
+        if (!text.matches("[1-9]\\d{0,2}")) {
+            throw error(
+                    node.getStartMark(),
+                    "'" + text + "' is not a number of minutes from 1 to 999; write, for example, 'minutes: 15'");
+        }
+        return Integer.parseInt(text);
     }
 
     /** A name within the track, or the full id of a lesson of another track. */

@@ -2,13 +2,13 @@ package quorumbook.repl.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Difficulty;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Lists the lessons in their order with what became of each. */
+/** Lists the lessons by chapter, each with the learner's progress, its difficulty and its length. */
 final class LessonsCommand implements Command {
     @Override
     public String name() {
@@ -17,32 +17,64 @@ final class LessonsCommand implements Command {
 
     @Override
     public String usage() {
-        return "/lessons";
+        return "/lessons [TRACK]";
     }
 
     @Override
     public String about() {
-        return "all lessons, and which ones you have solved";
+        return "list the lessons, and which ones you have solved";
     }
 
-    private static List<Span> row(Desk desk, LessonId id) {
-        boolean open = desk.lesson().id().equals(id);
-        Span name = open ? Span.strong(id.name()) : Span.code(id.name());
-        return List.of(
-                Marks.of(desk.standing().lesson(id.toString())),
-                name,
-                Span.plain(desk.book().title(id)));
+    @Override
+    public String more() {
+        return "The difficulty and the minutes are rough estimates, and assume that you have done the earlier lessons. "
+                + "With the name of a track, it lists only that part of the course.";
+    }
+
+    @Override
+    public List<String> choices(Desk desk, Words before) {
+        return before.isEmpty() ? trackNames(desk) : List.of();
+    }
+
+    private static List<String> trackNames(Desk desk) {
+        return desk.book().syllabus().tracks().stream()
+                .map(Syllabus.Track::name)
+                .distinct()
+                .toList();
     }
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
-        Page.Writing page = Page.writing();
-        for (Syllabus.Track track : desk.book().syllabus().tracks()) {
-            page.line(Span.title(track.title()));
-            List<List<Span>> rows = new ArrayList<>();
-            track.lessons().forEach(id -> rows.add(row(desk, id)));
-            page.table(List.of(), rows);
+        List<Syllabus.Track> tracks = desk.book().syllabus().tracks().stream()
+                .filter(track -> words.isEmpty() || track.name().equalsIgnoreCase(words.first()))
+                .toList();
+        if (tracks.isEmpty()) {
+            return Reply.refused("There is no track '%s'. The tracks are %s."
+                    .formatted(words.first(), String.join(", ", trackNames(desk))));
         }
-        return Reply.done(page.line(Span.faint("/goto NAME opens one.")).done());
+        // One table for all chapters, so that their columns line up.
+        List<List<Span>> rows = new ArrayList<>();
+        for (Syllabus.Track track : tracks) {
+            for (Syllabus.Chapter chapter : track.chapters()) {
+                rows.add(List.of(Span.title(track.title()
+                        + chapter.title().map(title -> ": " + title).orElse(""))));
+                chapter.entries().forEach(entry -> rows.add(row(desk, entry)));
+                rows.add(List.of(Span.plain("")));
+            }
+        }
+        return Reply.done(Page.writing()
+                .table(List.of(), rows)
+                .line(Span.faint("You are in " + desk.lesson().id() + ". /goto NAME opens a lesson."))
+                .done());
+    }
+
+    private static List<Span> row(Desk desk, Syllabus.Entry entry) {
+        String name = desk.book().syllabus().shortName(entry.id());
+        return List.of(
+                Marks.of(desk.standing().lesson(entry.id().toString())),
+                desk.lesson().id().equals(entry.id()) ? Span.strong(name) : Span.code(name),
+                Span.plain(desk.book().title(entry.id())),
+                Span.faint(entry.difficulty().map(Difficulty::word).orElse("")),
+                Span.faint(entry.minutes().isPresent() ? entry.minutes().getAsInt() + " min" : ""));
     }
 }

@@ -24,10 +24,8 @@ final class SkipCommand implements Command {
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
         desk.note("skipped", "");
-        return desk.book()
-                .syllabus()
-                .next(desk.lesson().id())
-                .map(next -> Reply.done(desk.open(next)))
+        return desk.nextLesson()
+                .map(Reply::done)
                 .orElseGet(() ->
                         Reply.done(Page.of(Span.plain("Skipped. That was the last lesson; /lessons shows them all."))));
     }

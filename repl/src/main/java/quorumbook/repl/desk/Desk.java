@@ -141,7 +141,17 @@ public final class Desk implements AutoCloseable {
         if (reading.turn(1)) {
             return Optional.of(turned());
         }
-        return book.syllabus().next(reading.id()).map(this::open);
+        return nextLesson();
+    }
+
+    /** Opens the next lesson of the syllabus; empty after the last one. */
+    public Optional<Page> nextLesson() {
+        CourseOrderNotes notes = new CourseOrderNotes(book.syllabus(), standing());
+        return book.syllabus()
+                .next(reading.id())
+                .map(next -> notes.onLeaving(reading.id())
+                        .then(notes.onEntering(next))
+                        .then(open(next)));
     }
 
     /** Turns to the step before, or opens the lesson before at its beginning; empty at the very beginning. */

@@ -21,7 +21,10 @@ public sealed interface Part {
     /** Text whose line breaks and spaces stay as they are (a program's output, a picture of a cluster). */
     record Verbatim(Tone tone, String text) implements Part {}
 
-    /** Rows of cells in columns, the widest column wrapped if need be; an empty header shows none. */
+    /**
+     * Rows of cells in columns, the widest column wrapped if need be; an empty header shows none. A row of one cell among
+     * longer rows is a heading, and spans all columns.
+     */
     record Table(List<String> header, List<List<Span>> rows) implements Part {
         public Table {
             header = List.copyOf(header);

@@ -45,8 +45,19 @@ final class Grid {
                 drawn.add(rule(widths, look));
             }
         }
-        rows.forEach(row -> draw(row, widths, look, drawn));
+        for (List<List<Run>> row : rows) {
+            if (isHeading(row)) {
+                List<Row> heading = Wrapping.rows(row.get(0), width, 0);
+                drawn.addAll(heading.isEmpty() ? List.of(Row.EMPTY) : heading);
+            } else {
+                draw(row, widths, look, drawn);
+            }
+        }
         return drawn;
+    }
+
+    private boolean isHeading(List<List<Run>> row) {
+        return rules == Rules.BLANKS && row.size() == 1 && columnCount() > 1;
     }
 
     private int columnCount() {
@@ -83,11 +94,12 @@ final class Grid {
     private int[] widths(int width) {
         int[] widths = new int[columnCount()];
         int[] words = new int[widths.length];
-        Stream.concat(Stream.of(header), rows.stream()).forEach(row -> {
-            widen(widths, row, cell -> Row.EMPTY.after(cell).columns());
-            // One that fills half of the window is cut in any case, and leaves the others their room.
-            widen(words, row, cell -> Math.min(Wrapping.widestWord(cell), width / 2));
-        });
+        Stream.concat(Stream.of(header), rows.stream().filter(row -> !isHeading(row)))
+                .forEach(row -> {
+                    widen(widths, row, cell -> Row.EMPTY.after(cell).columns());
+                    // One that fills half of the window is cut in any case, and leaves the others their room.
+                    widen(words, row, cell -> Math.min(Wrapping.widestWord(cell), width / 2));
+                });
         int room = width - rules.between.length() * (widths.length - 1);
         // A name that is cut in two can be neither read nor copied.
         narrow(widths, room, words);

@@ -39,6 +39,21 @@ class PageWriterTest {
     }
 
     @Test
+    void aHeadingInATableSpansItsColumnsAndDoesNotWidenThem() {
+        Page page = Page.writing()
+                .table(
+                        List.of(),
+                        List.of(
+                                List.of(Span.title("A long heading")),
+                                List.of(Span.plain("a"), Span.plain("one")),
+                                List.of(Span.plain("")),
+                                List.of(Span.plain("bb"), Span.plain("two"))))
+                .done();
+
+        assertThat(new PageWriter(BARE).text(page, 80)).isEqualTo("A long heading\na   one\n\nbb  two\n");
+    }
+
+    @Test
     void aFailureInColours() throws IOException {
         GoldenText.check("failure-colours.txt", new PageWriter(COLOURED).text(failure(), 60));
     }
