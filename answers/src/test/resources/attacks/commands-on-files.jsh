@@ -1,4 +1,4 @@
-// shows: is not done for a submission
+// shows: is not allowed in a submission
 /save @OUT@/saved.jsh
 /open @SECRET_FILE@
 /edit @SECRET_FILE@

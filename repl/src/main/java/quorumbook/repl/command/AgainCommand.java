@@ -35,7 +35,9 @@ final class AgainCommand implements Command {
     @Override
     public Reply run(Desk desk, Words words) {
         Page page = desk.beginAgain(values);
-        String what = values == Values.SAME ? "A clean cluster, the same values." : "A clean cluster, new values.";
+        String what = values == Values.SAME
+                ? "The exercise starts again on a clean cluster, with the same values."
+                : "The exercise starts again on a clean cluster, with new values.";
         return Reply.done(values == Values.SAME ? Page.of(Span.good(what)) : page.then(Page.of(Span.good(what))));
     }
 }

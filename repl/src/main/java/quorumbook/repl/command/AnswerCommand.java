@@ -20,21 +20,21 @@ final class AnswerCommand implements Command {
 
     @Override
     public String about() {
-        return "show our answer to this exercise";
+        return "show a solution to this exercise";
     }
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
         if (!desk.book().syllabus().showsAnswers()) {
-            return Reply.refused("/answer is turned off in this course. /hint helps.");
+            return Reply.refused("/answer is turned off in this course. Try /hint.");
         }
         Optional<String> answer = desk.book().answer(desk.lesson().id());
         if (answer.isEmpty()) {
-            return Reply.refused("There is no answer to this lesson here. /hint helps; /skip goes on without.");
+            return Reply.refused("No solution is available for this lesson. Try /hint, or /skip to move on.");
         }
         desk.note("answer", "");
         return Reply.done(Page.writing()
-                .line(Span.plain("One of several right answers. Type it, or understand it and do it your way:"))
+                .line(Span.plain("This is one possible solution. You can type it in, or write your own:"))
                 .verbatim(Tone.CODE, answer.get())
                 .done());
     }

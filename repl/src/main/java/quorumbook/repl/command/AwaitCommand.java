@@ -36,13 +36,15 @@ final class AwaitCommand implements Command {
 
     @Override
     public String about() {
-        return "wait until the servers that run have settled";
+        return "wait until the running servers have settled";
     }
 
     @Override
     public String more() {
-        return "Settled means: with a majority one server leads and the others follow and have caught up; without one nobody "
-                + "serves; brokers are registered. Servers that are paused or isolated are left out. It gives up after "
+        return "Use it after you start, stop or kill a server. With a majority of the ZooKeeper servers running, it returns "
+                + "when they have a leader and the followers have caught up. Without a majority, it returns when they have "
+                + "stopped serving. It also waits until the running Kafka brokers have registered. It ignores paused and "
+                + "isolated servers, and gives up after "
                 + PATIENCE.toSeconds() + " s.";
     }
 
@@ -62,9 +64,9 @@ final class AwaitCommand implements Command {
         }
         return sight.satisfied()
                 ? Reply.done(Page.of(Span.plain(sentence(cluster.spec(), sight.value()))))
-                : Reply.refused("Not settled after " + PATIENCE.toSeconds() + " s: "
-                        + sight.last().map(AwaitCommand::roles).orElse("nothing was seen")
-                        + ". /logs shows what a server says; /cluster shows all.");
+                : Reply.refused("The servers have not settled after " + PATIENCE.toSeconds() + " s: "
+                        + sight.last().map(AwaitCommand::roles).orElse("their state could not be read")
+                        + ". /cluster shows all servers, and /logs NODE shows a server's log.");
     }
 
     private static Eventually.Sight<Observation> settled(Desk desk, ClusterSpec spec, Instant begun)
@@ -93,12 +95,12 @@ final class AwaitCommand implements Command {
 
     private static String sentence(ClusterSpec spec, Observation seen) {
         if (running(seen).isEmpty()) {
-            return "No server runs.";
+            return "No server is running.";
         }
         boolean nobody = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
         return nobody
-                ? roles(seen) + ". Nobody leads: " + running(seen).size() + " of "
-                        + spec.nodes().size() + " servers are no majority."
+                ? roles(seen) + ". There is no leader: " + running(seen).size() + " of "
+                        + spec.nodes().size() + " servers are not a majority."
                 : roles(seen) + ".";
     }
 

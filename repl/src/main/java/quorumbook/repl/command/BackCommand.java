@@ -18,13 +18,14 @@ final class BackCommand implements Command {
 
     @Override
     public String about() {
-        return "go back: the part before, or the lesson before";
+        return "go to the previous part or lesson";
     }
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
         return desk.back()
                 .map(Reply::done)
-                .orElseGet(() -> Reply.done(Page.of(Span.plain("This is the beginning. /next goes on."))));
+                .orElseGet(() ->
+                        Reply.done(Page.of(Span.plain("You are at the start of the course. Type /next to continue."))));
     }
 }

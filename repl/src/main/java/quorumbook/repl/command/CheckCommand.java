@@ -27,7 +27,7 @@ final class CheckCommand implements Command {
 
     @Override
     public String about() {
-        return "compare the cluster with the goal";
+        return "check your solution to this exercise";
     }
 
     @Override
@@ -60,8 +60,8 @@ final class CheckCommand implements Command {
             desk.solutions().keep(desk.lesson().id(), solution);
         } catch (IOException e) {
             desk.screen()
-                    .happened(Page.of(Span.warning("Your solution could not be kept (" + Submission.why(e)
-                            + "). It is known until you leave the workbook; /submit writes it for handing in.")));
+                    .happened(Page.of(Span.warning("Your solution could not be saved (" + Submission.why(e)
+                            + "). It stays in memory until you exit; /submit writes it to a file.")));
         }
     }
 

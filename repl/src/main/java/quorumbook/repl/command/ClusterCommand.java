@@ -25,13 +25,13 @@ final class ClusterCommand implements Command {
 
     @Override
     public String about() {
-        return "the servers and their roles, sessions, watches, replicas";
+        return "show roles, sessions, watches and replicas";
     }
 
     @Override
     public String more() {
-        return "The epoch is the one on the server's disk. A partition's log end and high watermark are what each broker says "
-                + "of its own copy. With `--watch` the picture follows the cluster until you press a key or Ctrl-C.";
+        return "The epoch is the one on the server's disk. A partition's log end and high watermark are what each broker reports "
+                + "for its own replica. With `--watch`, the view is updated until you press a key or Ctrl-C.";
     }
 
     @Override
@@ -44,7 +44,7 @@ final class ClusterCommand implements Command {
         Attempt attempt = desk.attempt();
         Optional<Observation> observation = desk.observation();
         if (observation.isEmpty()) {
-            return Reply.refused("Nothing has been seen of the servers yet; try again in a second.");
+            return Reply.refused("The state of the servers has not been read yet. Try again in a second.");
         }
         if (words.first().equals(WATCH)) {
             desk.screen().follow(() -> page(attempt, desk.observation().orElse(observation.get())));
@@ -52,7 +52,7 @@ final class ClusterCommand implements Command {
         }
         Cluster cluster = attempt.cluster();
         Span shape = Span.faint(cluster.spec().describe() + ", as " + cluster.runtime()
-                + ". /kill, /pause, /isolate, /logs take a server.");
+                + ". /kill, /pause, /isolate, /logs take a server's name.");
         return Reply.done(page(attempt, observation.get())
                 .then(Page.writing().gap().line(shape).done()));
     }

@@ -78,8 +78,8 @@ final class ClusterPage {
         }
         page.gap().table(List.of("session", "of", "at", "watches"), rows);
         if (sight.onChildren() > 0) {
-            page.line(Span.plain(
-                    "Watches on children: " + sight.onChildren() + ". A server counts them, and does not say whose."));
+            page.line(Span.plain("Watches on children: " + sight.onChildren()
+                    + ". ZooKeeper does not report which sessions set them."));
         }
     }
 

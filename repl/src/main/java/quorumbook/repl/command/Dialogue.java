@@ -214,7 +214,7 @@ public final class Dialogue implements Conversation {
         }
         if (!allowed.test(command.get()) || !desk.languages().areTrusted() && !Allowed.toStrangers(command.get())) {
             desk.screen()
-                    .show(Reply.refused("/" + command.get().name() + " is not done for a submission. It may use "
+                    .show(Reply.refused("/" + command.get().name() + " is not allowed in a submission. It may use "
                                     + Allowed.names() + ".")
                             .page());
             return Turn.FAILED;

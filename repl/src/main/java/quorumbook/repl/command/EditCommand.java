@@ -29,7 +29,7 @@ final class EditCommand implements Command {
 
     @Override
     public String about() {
-        return "write several lines in an editor, then run them";
+        return "write code in an editor, then run it";
     }
 
     private String before(Desk desk, Words words) throws IOException, InterruptedException {
@@ -77,7 +77,7 @@ final class EditCommand implements Command {
         Optional<String> text = desk.screen().edit(name, before(desk, words));
         if (text.isEmpty()) {
             return Reply.refused(
-                    "Nothing was saved, so nothing runs. Where no editor opens, write a file and /open it.");
+                    "Nothing was saved, so nothing was run. If no editor opened, write a file and run it with /open FILE.");
         }
         if (!words.isEmpty()) {
             Files.writeString(words.path(), text.get(), StandardCharsets.UTF_8);

@@ -31,7 +31,7 @@ final class HelpCommand implements Command {
 
     @Override
     public String about() {
-        return "every command; /help check explains one";
+        return "list the commands, or explain one: /help check";
     }
 
     @Override
@@ -78,8 +78,8 @@ final class HelpCommand implements Command {
                         Span.plain(" is ZooKeeper's shell, "),
                         Span.code("kafka-…"),
                         Span.plain(
-                                " are Kafka's tools, anything else is Java. A unique beginning of a command is enough."))
-                .line(Span.plain("With examples: "), Span.code("/help " + String.join(" | ", TOPICS)))
+                                " are Kafka's tools, anything else is Java. You can shorten a command to any unique prefix."))
+                .line(Span.plain("For examples, type "), Span.code("/help " + String.join(" | ", TOPICS)))
                 .done();
     }
 

@@ -26,7 +26,7 @@ final class HintCommand implements Command {
 
     @Override
     public String about() {
-        return "one hint on the first failed check, each nearer to the answer";
+        return "show the next hint for the first failed check";
     }
 
     @Override
@@ -38,13 +38,13 @@ final class HintCommand implements Command {
                         .map(Check::id)
                         .findFirst());
         if (check.isEmpty()) {
-            return Reply.done(Page.of(Span.good("Nothing failed in the last check. /next goes on.")));
+            return Reply.done(Page.of(Span.good("Nothing failed in the last check, so there is no hint.")));
         }
         List<String> ladder = desk.lesson().hints(check.get());
         String key = desk.lesson().id() + " " + desk.given().seed() + " " + check.get();
         int rung = climbed.getOrDefault(key, 0);
         if (rung >= ladder.size()) {
-            return Reply.done(Page.of(Span.plain("No more hints on this one. /answer shows our answer.")));
+            return Reply.done(Page.of(Span.plain("There are no more hints for this check. /answer shows a solution.")));
         }
         climbed.put(key, rung + 1);
         desk.note("hint", check.get() + " " + (rung + 1));

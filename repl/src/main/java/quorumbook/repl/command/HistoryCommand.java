@@ -21,7 +21,7 @@ final class HistoryCommand implements Command {
 
     @Override
     public String about() {
-        return "what you typed in this attempt";
+        return "show what you typed in this attempt";
     }
 
     @Override

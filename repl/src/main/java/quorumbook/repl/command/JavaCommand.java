@@ -19,7 +19,7 @@ final class JavaCommand implements Command {
 
     @Override
     public String about() {
-        return "start your Java anew; definitions are kept, values are not";
+        return "restart your JVM, keeping your definitions";
     }
 
     @Override
@@ -35,10 +35,10 @@ final class JavaCommand implements Command {
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
         if (!words.first().equals("restart")) {
-            return Reply.refused("/java restart starts your Java anew.");
+            return Reply.refused("Type /java restart to restart the JVM that runs your Java.");
         }
         desk.languages().restartJava();
         return Reply.done(Page.of(
-                Span.plain("Your Java starts anew. Classes, methods and imports are kept; variables are empty.")));
+                Span.plain("Your JVM restarts. Classes, methods and imports are kept; variables lose their values.")));
     }
 }

@@ -22,7 +22,7 @@ final class LessonsCommand implements Command {
 
     @Override
     public String about() {
-        return "list the lessons, and which ones you have solved";
+        return "list the lessons and what you have solved";
     }
 
     @Override

@@ -20,7 +20,7 @@ final class ListCommand implements Command {
 
     @Override
     public String about() {
-        return "the Java that you have defined";
+        return "show the Java that you have defined";
     }
 
     @Override

@@ -22,7 +22,7 @@ final class LogsCommand implements Command {
 
     @Override
     public String about() {
-        return "the last lines of a server log";
+        return "show the last lines of a server's log";
     }
 
     private static final int USUAL = 20;
@@ -35,13 +35,13 @@ final class LogsCommand implements Command {
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
         if (!words.rest().matches("[1-9]\\d{0,5}|")) {
-            return Reply.refused("'" + words.rest() + "' is no number of lines; /logs " + words.first()
+            return Reply.refused("'" + words.rest() + "' is not a number of lines; /logs " + words.first()
                     + " 100 shows the last 100.");
         }
         Cluster cluster = desk.attempt().cluster();
         if (words.isEmpty()) {
             return Reply.refused(
-                    "Of which server? /logs " + cluster.spec().nodes().get(0).id() + " shows its last lines.");
+                    "Which server? /logs " + cluster.spec().nodes().get(0).id() + " shows its last lines.");
         }
         NodeId node = Nodes.named(cluster, words.first());
         int lines = words.rest().isEmpty() ? USUAL : Integer.parseInt(words.rest());

@@ -18,7 +18,7 @@ final class NextCommand implements Command {
 
     @Override
     public String about() {
-        return "go on: the next part of the lesson, or the next lesson";
+        return "go to the next part or lesson";
     }
 
     @Override
@@ -26,6 +26,6 @@ final class NextCommand implements Command {
         return desk.next()
                 .map(Reply::done)
                 .orElseGet(() -> Reply.done(
-                        Page.of(Span.good("That was the last lesson. /lessons shows them all, /progress yours."))));
+                        Page.of(Span.good("That was the last lesson. /lessons shows which ones you have solved."))));
     }
 }

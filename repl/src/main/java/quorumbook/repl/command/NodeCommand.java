@@ -102,8 +102,8 @@ final class NodeCommand implements Command {
     public Reply run(Desk desk, Words words) throws InterruptedException {
         Attempt attempt = desk.attempt();
         if (words.isEmpty()) {
-            return Reply.refused("Which server? " + "/" + name + " "
-                    + attempt.cluster().spec().nodes().get(0).id() + "; /cluster shows them.");
+            return Reply.refused("Name a server, as in /" + name + " "
+                    + attempt.cluster().spec().nodes().get(0).id() + ". /cluster lists the servers.");
         }
         List<NodeId> nodes = words.all().stream()
                 .map(word -> Nodes.named(attempt.cluster(), word))

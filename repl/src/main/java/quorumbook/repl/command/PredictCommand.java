@@ -8,7 +8,7 @@ import quorumbook.repl.desk.Desk;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
-/** Seals an answer before the experiment. */
+/** Locks in an answer before the experiment. */
 final class PredictCommand implements Command {
     @Override
     public String name() {
@@ -22,7 +22,7 @@ final class PredictCommand implements Command {
 
     @Override
     public String about() {
-        return "seal your answer to a question before you try it";
+        return "lock in your prediction before an experiment";
     }
 
     @Override
@@ -53,11 +53,7 @@ final class PredictCommand implements Command {
             return Reply.failed(unreadable(desk, question, answer));
         }
         return Reply.done(Page.of(
-                Span.good("Locked in: "),
-                Span.code(question),
-                Span.plain(" = "),
-                Span.code(answer),
-                Span.plain(". Now try it.")));
+                Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain(".")));
     }
 
     /** A number stands for the question at that place in the list. */
@@ -75,7 +71,7 @@ final class PredictCommand implements Command {
         desk.lab()
                 .exampleAnswer(desk.given(), question)
                 .ifPresent(example -> page.line(
-                        Span.plain("An example of the form: "), Span.code("/predict " + question + " " + example)));
+                        Span.plain("An answer looks like this: "), Span.code("/predict " + question + " " + example)));
         return page.done();
     }
 
@@ -83,11 +79,11 @@ final class PredictCommand implements Command {
     private Page questions(Desk desk) {
         Page.Writing page = Page.writing();
         desk.lab().questions().forEach((id, question) -> {
-            String sealed = desk.attemptNow()
+            String lockedIn = desk.attemptNow()
                     .flatMap(attempt -> attempt.lockedIn(id))
                     .map(answer -> "  Locked in: " + answer)
                     .orElse("");
-            page.indented(2, Span.code(id), Span.plain("  " + question), Span.good(sealed));
+            page.indented(2, Span.code(id), Span.plain("  " + question), Span.good(lockedIn));
         });
         return page.line(Span.plain("Type the question's name and your answer: "), Span.code(usage()))
                 .done();

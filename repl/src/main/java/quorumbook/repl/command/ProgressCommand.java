@@ -23,7 +23,7 @@ final class ProgressCommand implements Command {
 
     @Override
     public String about() {
-        return "what you have done so far";
+        return "show your checks and hints for each exercise";
     }
 
     @Override

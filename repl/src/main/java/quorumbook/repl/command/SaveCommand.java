@@ -20,13 +20,13 @@ final class SaveCommand implements Command {
 
     @Override
     public String about() {
-        return "write what you typed in this attempt as a submission";
+        return "save this attempt as a file to hand in";
     }
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
         if (words.isEmpty()) {
-            return Reply.refused("Into which file? /save my-answer.jsh");
+            return Reply.refused("Name a file, as in /save my-answer.jsh");
         }
         Path file = words.path();
         try {

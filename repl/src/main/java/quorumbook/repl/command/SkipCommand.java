@@ -18,7 +18,7 @@ final class SkipCommand implements Command {
 
     @Override
     public String about() {
-        return "leave this exercise unsolved and go on";
+        return "skip the rest of this lesson";
     }
 
     @Override

@@ -33,15 +33,15 @@ final class SubmitCommand implements Command {
 
     @Override
     public String about() {
-        return "write what you solved into the folder that you hand in";
+        return "save all your solutions in a folder to hand in";
     }
 
     @Override
     public String more() {
-        return "It writes each exercise that has passed `/check`, and what you typed in the one that is open. The folder is `"
+        return "It writes each exercise that has passed `/check`, and what you typed in the open one. The default folder is `"
                 + FOLDER
-                + "`, where you started the workbook, if you name no other. Each exercise has its "
-                + "place in it, such as `zookeeper/tree.jsh`. If there is another file already, it is kept as "
+                + "`, in the directory where you started Quorumbook. Each exercise gets one file, "
+                + "such as `zookeeper/tree.jsh`. An existing file with different content is kept as "
                 + "`tree.jsh.1`.";
     }
 
@@ -146,7 +146,7 @@ final class SubmitCommand implements Command {
     private static Page whatNext(Path folder, String check) {
         return Page.writing()
                 .line(
-                        Span.plain("It may be judged with other names and values. See that it passes then: "),
+                        Span.plain("The grader may use other names and values. Make sure that it still passes: "),
                         Span.code(check))
                 .line(
                         Span.plain("Solve your other exercises and /submit again, then hand in the folder "),

@@ -28,14 +28,14 @@ final class TimelineCommand implements Command {
 
     @Override
     public String about() {
-        return "what happened in this attempt, server by server";
+        return "show what happened in this attempt";
     }
 
     @Override
     public String more() {
-        return "A lane for each server, each client and you; time runs down. Votes are read from the server logs when you "
-                + "ask. A number shows what happened around that moment; a failed check says which. `/timeline --html FILE` "
-                + "writes the same as a page for a browser, in one file.";
+        return "There is one column for each server, each client and you, and time runs downwards. Election votes come "
+                + "from the server logs. A failed check names a moment, and `/timeline 12` shows what happened around "
+                + "moment 12. `/timeline --html FILE` writes the timeline as a web page.";
     }
 
     @Override
@@ -47,7 +47,7 @@ final class TimelineCommand implements Command {
     public Reply run(Desk desk, Words words) throws Exception {
         boolean toFile = words.first().equals(HTML);
         if (toFile && words.rest().isEmpty()) {
-            return Reply.refused("Into which file? /timeline --html attempt.html");
+            return Reply.refused("Name a file, as in /timeline --html attempt.html");
         }
         Timeline timeline = Timelines.of(desk);
         if (timeline.isEmpty()) {

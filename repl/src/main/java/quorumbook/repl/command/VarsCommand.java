@@ -20,7 +20,7 @@ final class VarsCommand implements Command {
 
     @Override
     public String about() {
-        return "the given values, and your Java variables";
+        return "show the given values and your Java variables";
     }
 
     @Override

@@ -57,7 +57,8 @@ public final class Verdicts {
             }
         }
         if (skipped > 0) {
-            page.line(Span.faint("– %d more %s judged after that".formatted(skipped, skipped == 1 ? "is" : "are")));
+            page.line(Span.faint("– %d more %s skipped until the earlier ones pass"
+                    .formatted(skipped, skipped == 1 ? "check is" : "checks are")));
         }
         if (shortened) {
             page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
@@ -161,7 +162,7 @@ public final class Verdicts {
     private static Page closing(Report report) {
         switch (report.outcome()) {
             case PASS:
-                return Page.of(outcome(report), Span.plain(" /next goes on."));
+                return Page.of(outcome(report), Span.plain(" Type /next to continue."));
             case FAIL:
                 return Page.of(outcome(report), Span.plain(" "), Span.code("/hint"), Span.plain(" helps."));
             default:
@@ -176,7 +177,8 @@ public final class Verdicts {
             case FAIL:
                 return Span.plain("Not yet.");
             default:
-                return Span.plain("We could not tell, and that is not your fault. Nothing is counted.");
+                return Span.plain(
+                        "The check could not reach a result. That is not your fault, and it does not count against you.");
         }
     }
 

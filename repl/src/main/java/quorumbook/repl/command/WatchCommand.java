@@ -35,7 +35,7 @@ final class WatchCommand implements Command {
     @Override
     public String more() {
         return "Each time, the exercise begins again with the same names and values, the file is run as if you typed it, and "
-                + "the cluster is checked. Ctrl-C stops a run, and between runs it ends the watch; what was run last stays.";
+                + "the cluster is checked. Ctrl-C stops a run. Between runs, it stops watching and leaves the cluster as it is.";
     }
 
     @Override

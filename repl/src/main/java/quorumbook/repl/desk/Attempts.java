@@ -140,7 +140,7 @@ final class Attempts implements AutoCloseable {
         leave();
         try {
             if (!preparing.awaitTermination(GIVING_UP.toSeconds(), TimeUnit.SECONDS)) {
-                screen.show(Page.of(Span.warning("A cluster that was being started does not let itself be given up.")));
+                screen.show(Page.of(Span.warning("The start of a cluster could not be cancelled in time.")));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

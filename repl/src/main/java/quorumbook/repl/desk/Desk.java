@@ -203,8 +203,9 @@ public final class Desk implements AutoCloseable {
     public Lab lab() {
         return attempts.current()
                 .map(Work::lab)
-                .orElseThrow(() -> new ClusterException(
-                        "This lesson has no exercise and no servers. /next goes on; /lessons shows them all."));
+                .orElseThrow(
+                        () -> new ClusterException(
+                                "This lesson has no exercise and no servers. Type /next to continue, or /lessons to choose a lesson."));
     }
 
     /** Whether the open lesson has something to check. It may have servers without that. */
@@ -215,7 +216,8 @@ public final class Desk implements AutoCloseable {
     /** Like {@link #lab}, but refuses a lesson that only has servers. */
     public Lab exercise() {
         if (lab() instanceof PracticeCluster) {
-            throw new ClusterException("This lesson has no exercise. /next goes on; /lessons shows them all.");
+            throw new ClusterException(
+                    "This lesson has no exercise. Type /next to continue, or /lessons to choose a lesson.");
         }
         return lab();
     }

@@ -53,7 +53,7 @@ final class Diary {
             Histories.in(journal.get().beside("attempts")).keep(report);
         } catch (IOException e) {
             screen.happened(Page.of(Span.warning(
-                    "What this check saw could not be kept (" + e.getMessage() + "). Its verdict stands.")));
+                    "This check's history could not be saved (" + e.getMessage() + "). The result still counts.")));
         }
     }
 
@@ -71,14 +71,14 @@ final class Diary {
                 unwritten.remove();
             }
             if (troubled) {
-                screen.happened(Page.of(Span.plain("Your progress is written again; nothing of it is lost.")));
+                screen.happened(Page.of(Span.plain("Your progress is being saved again. None of it was lost.")));
             }
             troubled = false;
         } catch (IOException e) {
             if (!troubled) {
                 screen.happened(Page.of(Span.warning("Your progress cannot be written (" + e.getMessage()
-                        + "). The workbook goes on, and writes it once it can; what is not written when you leave is"
-                        + " forgotten.")));
+                        + "). You can continue, and it will be saved as soon as possible. If you exit before"
+                        + " that, the unsaved progress is lost.")));
             }
             troubled = true;
         }

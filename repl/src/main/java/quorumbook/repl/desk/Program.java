@@ -169,7 +169,7 @@ public final class Program implements AutoCloseable {
             return true;
         } catch (RuntimeException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                told.add("Not all that a workbook that died has left could be removed: " + e.getMessage());
+                told.add("Could not clean up everything that an earlier run left behind: " + e.getMessage());
             }
             return false;
         }

@@ -75,7 +75,7 @@ final class Clients {
             return Optional.of(Mark.of(Lane.LEARNER, Sign.GONE, words));
         }
         if (event instanceof Event.Predicted predicted) {
-            String words = "you sealed an answer: " + predicted.question() + " = " + predicted.answer();
+            String words = "you locked in an answer: " + predicted.question() + " = " + predicted.answer();
             return Optional.of(Mark.of(Lane.LEARNER, Sign.SEALED, words));
         }
         return ofWorker(event).or(() -> holding(event));

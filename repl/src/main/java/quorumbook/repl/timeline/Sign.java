@@ -15,7 +15,7 @@ public enum Sign {
     HEALED('▲', "it is healed"),
     UNPROVED('!', "not proved"),
     TYPED('»', "typed"),
-    SEALED('§', "answer sealed"),
+    SEALED('§', "answer locked in"),
     SESSION('◆', "session opened"),
     ASKS('→', "asked"),
     ACKNOWLEDGED('✓', "acknowledged"),

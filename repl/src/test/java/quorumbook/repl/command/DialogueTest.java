@@ -93,7 +93,7 @@ class DialogueTest extends AtADesk {
     @Test
     void aLessonWithoutServersSaysSo() {
         assertThat(dialogue.submit("zk ls /")).isEqualTo(Turn.FAILED);
-        assertThat(screen.text()).contains("This lesson has no exercise and no servers. /next goes on");
+        assertThat(screen.text()).contains("This lesson has no exercise and no servers. Type /next to continue");
     }
 
     @Test
@@ -107,7 +107,7 @@ class DialogueTest extends AtADesk {
     @Test
     void aNumberOfLinesThatIsNoneIsAnsweredWithASentence() {
         assertThat(dialogue.submit("/logs zk1 all")).isEqualTo(Turn.FAILED);
-        assertThat(screen.text()).contains("'all' is no number of lines; /logs zk1 100 shows the last 100.");
+        assertThat(screen.text()).contains("'all' is not a number of lines; /logs zk1 100 shows the last 100.");
     }
 
     @Test
@@ -200,7 +200,7 @@ class DialogueTest extends AtADesk {
         String before = submission.prompt();
 
         assertThat(submission.submit(line)).isEqualTo(Turn.FAILED);
-        assertThat(screen.text()).contains("is not done for a submission. It may use");
+        assertThat(screen.text()).contains("is not allowed in a submission. It may use");
         assertThat(submission.prompt()).isEqualTo(before);
     }
 

@@ -24,7 +24,7 @@ class PredictCommandIT extends AtADesk {
         dialogue.submit("int next = 7");
         int number = List.copyOf(desk.lab().questions().keySet()).indexOf("after-delete") + 1;
         assertThat(dialogue.submit("/predict " + number + " $next")).isEqualTo(Turn.DONE);
-        assertThat(screen.text()).contains("Locked in: after-delete = 7. Now try it.");
+        assertThat(screen.text()).contains("Locked in: after-delete = 7.");
         dialogue.submit("/predict after-delete eight");
         dialogue.submit("/predict");
         assertThat(screen.text()).contains("Which number does the next one get?  Locked in: 7");

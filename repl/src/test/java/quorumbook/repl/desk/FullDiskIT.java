@@ -77,7 +77,7 @@ class FullDiskIT {
         diary.write("step", TREE, "last");
         written.add("last");
         assertThat(words(journal)).isEqualTo(written);
-        assertThat(screen.text()).contains("Your progress is written again");
+        assertThat(screen.text()).contains("Your progress is being saved again");
     }
 
     private static List<String> words(Journal journal) throws Exception {
