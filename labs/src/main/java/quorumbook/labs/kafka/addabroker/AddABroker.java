@@ -51,7 +51,7 @@ public final class AddABroker extends Exercise {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Question<Long> AT_FIRST = new Question<>(
             "replicas-at-first",
-            "You start kafka4. How many of the 16 replicas does it get by itself?",
+            "You start kafka4. How many of the 16 replicas does Kafka move to it automatically?",
             AnswerType.number());
     private static final Note<List<String>> DOWN = Note.words("brokers down", " ");
     private static final Note<String> TOPIC_ID = Note.text("topic id");

@@ -31,28 +31,28 @@ public final class CrashRecovery extends Exercise {
     private static final List<Case> CASES = List.of(
             question(
                     "kill-one-replica",
-                    "One replica, and its broker is killed.",
+                    "The topic has one replica. Its broker is killed.",
                     Outage.KILL,
                     Topic.SINGLE,
                     false,
                     "the page cache belongs to the operating system, and outlives the process"),
             question(
                     "power-one-replica",
-                    "One replica, and its broker loses power.",
+                    "The topic has one replica. Its broker loses power.",
                     Outage.POWER_OF_ONE,
                     Topic.SINGLE,
                     true,
                     "the records were only in the page cache"),
             question(
                     "power-one-of-three",
-                    "Three replicas, and the leader loses power.",
+                    "The topic has three replicas. Only the leader loses power.",
                     Outage.POWER_OF_ONE,
                     Topic.REPLICATED,
                     false,
                     "a follower had them all, and became the leader"),
             question(
                     "power-all-three",
-                    "Three replicas, and all three lose power.",
+                    "The topic has three replicas. All three lose power.",
                     Outage.POWER_OF_ALL,
                     Topic.REPLICATED,
                     true,
