@@ -9,6 +9,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.fault.Demands;
 import quorumbook.labs.history.Event;
@@ -152,7 +153,8 @@ public final class Attempt implements AutoCloseable {
      * it does, and a script is faster.
      */
     public void letBrokersHear() throws InterruptedException {
-        if (cluster().spec() instanceof KRaft && Trouble.isSilenceOf(cluster())) {
+        boolean hasKRaft = cluster().spec() instanceof KRaft || cluster().spec() instanceof SideBySide;
+        if (hasKRaft && Trouble.isSilenceOf(cluster())) {
             MetadataLog.isKnownToAll(bench.admin(), HEARING);
         }
     }

@@ -26,6 +26,9 @@ public final class UsualAddresses {
             "(?:\\w+://)?(?:" + THIS_MACHINE + "|(?:kafka|broker)-?(\\d)?):(?:909[2-4]|[1-3]9092)",
             Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?:\\w+://)?(?:" + THIS_MACHINE + ")(:\\d+)?", Pattern.CASE_INSENSITIVE);
+
     private static final Pattern BOOTSTRAP_SERVERS = Pattern.compile("\\sbootstrap\\.servers = \\[([^\n]*)]");
 
     private UsualAddresses() {}
@@ -46,15 +49,22 @@ public final class UsualAddresses {
     private static void refuse(String addresses, Pattern usual, String ofTheLab, String instead) {
         for (String each : addresses.split(",")) {
             String address = each.strip();
-            String port = address.substring(Math.max(0, address.lastIndexOf(':')));
-            // A broker of the lab may have drawn the port 19092.
-            if (usual.matcher(address).matches() && !(ofTheLab + ",").contains(port + ",")) {
+            if (usual.matcher(address).matches() && !isAmong(address, ofTheLab)) {
                 String message = address + " is not a server of this lab. Use " + instead + " as the address.";
                 // Curator, or the learner's own retry loop, may swallow the exception.
                 Given.event(message);
                 throw new IllegalArgumentException(message);
             }
         }
+    }
+
+    /**
+     * The playground listens on 2181 and 9092, and a broker of any lab may have drawn 19092. A name such as {@code kafka:9092}
+     * is still another host.
+     */
+    static boolean isAmong(String address, String ofTheLab) {
+        Matcher local = LOOPBACK.matcher(address);
+        return local.matches() && (ofTheLab + ",").contains((local.group(1) == null ? ":2181" : local.group(1)) + ",");
     }
 
     /** A plain {@code Socket} asks the default proxy selector before it connects. */

@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonException;
+import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.Quorumbook;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.page.Page;
@@ -18,7 +19,7 @@ import quorumbook.repl.terminal.PlainScreen;
 
 /** Where the program begins: the prompt at once if nothing else is asked for, else the command line. */
 public final class Main {
-    private static final int TROUBLE = 4;
+    static final int TROUBLE = 4;
 
     private Main() {}
 
@@ -51,7 +52,7 @@ public final class Main {
                     RuntimeChoice.named(System.getenv().getOrDefault("QUORUMBOOK_RUNTIME", "auto"));
             // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
             return arguments.length == 0 && choice.isPresent()
-                    ? Workbook.open(choice.get(), Optional.empty())
+                    ? Workbook.open(choice.get(), new Prompt.Start(Optional.empty(), Optional.empty()))
                     : Quorumbook.run(arguments, Workbook::open);
         } catch (ClusterException | LessonException e) {
             PlainScreen.ofStandardStreams().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));

@@ -3,7 +3,6 @@ package quorumbook.repl;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -12,10 +11,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.command.Dialogue;
+import quorumbook.repl.command.PlayMode;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Clusters;
+import quorumbook.repl.desk.Conversation.Turn;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.Journal;
 import quorumbook.repl.desk.Languages;
@@ -31,24 +34,29 @@ import quorumbook.repl.terminal.ScriptedRun;
 
 /** One sitting: at the prompt from the first screen to the last, or a script on standard input. */
 final class Workbook {
+    /** In the playground, this command waits for the servers and prints their addresses. */
+    private static final String SHOW_PLAYGROUND = "/play";
+
     private Workbook() {}
 
     /** Returns the exit code. */
-    static int open(RuntimeChoice choice, Optional<Path> course) {
+    static int open(RuntimeChoice choice, Prompt.Start start) {
         // Finding the terminal takes as long as all else before the first page.
         FutureTask<Optional<InteractiveScreen>> finding =
                 new FutureTask<>(() -> InteractiveScreen.open(System.getenv()));
         inBackground(finding);
         try {
             Places usual = Places.ofThisUser();
-            Book book = Book.of(usual, course);
+            Book book = Book.of(usual, start.course());
             Places places = book.course().isPresent()
                     ? usual.forCourse(book.course().get().name())
                     : usual;
             book.lesson(book.syllabus().first()); // read ahead
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = found(finding);
-            return terminal.isEmpty() ? script(program, book) : sit(program, book, terminal.get());
+            return terminal.isEmpty()
+                    ? script(program, book, start.playground())
+                    : sit(program, book, terminal.get(), start.playground());
         } catch (RuntimeException e) {
             found(finding).ifPresent(InteractiveScreen::close);
             throw e;
@@ -66,31 +74,45 @@ final class Workbook {
         }
     }
 
-    private static int sit(Program begun, Book book, InteractiveScreen terminal) {
+    private static int sit(Program begun, Book book, InteractiveScreen terminal, Optional<ClusterSpec> playground) {
         Places places = begun.places();
         try (InteractiveScreen screen = terminal;
                 Program program = begun;
                 Desk desk = desk(program, book, screen, Optional.of(Journal.at(places.journal())), () -> {
                     sweep(program, screen);
                     return program.clusters();
-                })) {
+                });
+                PlayMode mode = mode(desk, program, playground)) {
+            desk.lookAhead();
+            if (playground.isPresent()) {
+                return InteractivePrompt.run(new Dialogue(mode), screen, places.typed(), SHOW_PLAYGROUND);
+            }
             // Before the page is shown: the first answer waits for it, and another core may be idle.
             inBackground(() -> makeReady(program, desk, screen));
-            desk.lookAhead();
             screen.show(desk.resume());
-            return InteractivePrompt.run(new Dialogue(desk), screen, places.typed());
+            return InteractivePrompt.run(new Dialogue(mode), screen, places.typed());
         }
     }
 
-    private static int script(Program begun, Book book) {
+    private static int script(Program begun, Book book, Optional<ClusterSpec> playground) {
         PlainScreen screen = PlainScreen.ofStandardStreams();
         try (Program program = begun;
-                Desk desk = desk(program, book, screen, Optional.empty(), program::clusters)) {
+                Desk desk = desk(program, book, screen, Optional.empty(), program::clusters);
+                PlayMode mode = mode(desk, program, playground)) {
             program.sweep(screen);
-            desk.open(book.syllabus().first());
+            Dialogue dialogue = new Dialogue(mode);
+            if (playground.isEmpty()) {
+                desk.open(book.syllabus().first());
+            } else if (dialogue.submit(SHOW_PLAYGROUND) == Turn.FAILED) {
+                return Main.TROUBLE;
+            }
             return ScriptedRun.run(
-                    new Dialogue(desk), new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+                    dialogue, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
         }
+    }
+
+    private static PlayMode mode(Desk desk, Program program, Optional<ClusterSpec> playground) {
+        return playground.isPresent() ? PlayMode.on(desk, program, playground.get()) : PlayMode.off(desk, program);
     }
 
     private static Desk desk(

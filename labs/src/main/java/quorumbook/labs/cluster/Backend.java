@@ -24,6 +24,11 @@ public interface Backend {
      */
     Cluster launch(ClusterSpec spec, Run run, Progress progress);
 
+    /** A backend like this one whose clusters get {@link ClientPorts#STANDARD}; this one if it cannot choose ports. */
+    default Backend onStandardPorts() {
+        return this;
+    }
+
     /**
      * A ready cluster, on other ports if somebody else was quicker on the first ones. On failure nothing is left behind.
      *

@@ -4,14 +4,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BiFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.UnmatchedArgumentException;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.desk.Book;
@@ -37,6 +35,7 @@ import quorumbook.repl.terminal.PlainScreen;
             NewCli.class,
             DoctorCli.class,
             LabCli.class,
+            PlayCli.class,
             BenchCli.class,
             CompletionCli.class
         },
@@ -49,7 +48,7 @@ public final class Quorumbook implements Callable<Integer> {
     static final int USAGE = 3;
     static final int TROUBLE = 4;
 
-    private final BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt;
+    private final Prompt prompt;
 
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
@@ -66,17 +65,21 @@ public final class Quorumbook implements Callable<Integer> {
         return ((Quorumbook) spec.root().userObject()).course;
     }
 
+    static Prompt prompt(CommandLine.Model.CommandSpec spec) {
+        return ((Quorumbook) spec.root().userObject()).prompt;
+    }
+
     /** The course that the command line asks for. */
     static Book book(CommandLine.Model.CommandSpec spec) {
         return Book.of(Places.ofThisUser(), course(spec));
     }
 
-    private Quorumbook(BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt) {
+    private Quorumbook(Prompt prompt) {
         this.prompt = prompt;
     }
 
     /** Runs the command line and returns the exit code; {@code prompt} is what runs without a sub-command. */
-    public static int run(String[] arguments, BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt) {
+    public static int run(String[] arguments, Prompt prompt) {
         PlainScreen screen = PlainScreen.ofStandardStreams();
         CommandLine line = line(prompt);
         line.setOut(new PrintWriter(new ScreenWriter(screen, Screen.Stream.OUT), true));
@@ -98,7 +101,7 @@ public final class Quorumbook implements Callable<Integer> {
         return line.execute(arguments);
     }
 
-    static CommandLine line(BiFunction<RuntimeChoice, Optional<Path>, Integer> prompt) {
+    static CommandLine line(Prompt prompt) {
         CommandLine line = new CommandLine(new Quorumbook(prompt));
         // Their --help offers --version as well.
         line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
@@ -117,6 +120,6 @@ public final class Quorumbook implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return prompt.apply(runtime.choice(), course);
+        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty()));
     }
 }

@@ -9,6 +9,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
@@ -98,9 +99,12 @@ final class AwaitCommand implements Command {
             return "No server is running.";
         }
         boolean nobody = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
+        long zooKeepers = running(seen).stream()
+                .filter(server -> server.node().kind() == NodeId.Kind.ZK)
+                .count();
         return nobody
-                ? roles(seen) + ". There is no leader: " + running(seen).size() + " of "
-                        + spec.nodes().size() + " servers are not a majority."
+                ? roles(seen) + ". There is no leader: " + zooKeepers + " of "
+                        + ZkServerNames.all(spec).size() + " servers are not a majority."
                 : roles(seen) + ".";
     }
 

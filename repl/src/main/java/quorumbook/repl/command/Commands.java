@@ -19,6 +19,7 @@ public final class Commands {
             new SkipCommand(),
             new AgainCommand("reset", "restart the exercise on a clean cluster", Values.SAME),
             new AgainCommand("retry", "restart the exercise with new names and values", Values.NEW),
+            new PlayCommand(),
             new ClusterCommand(),
             new TimelineCommand(),
             new AwaitCommand(),

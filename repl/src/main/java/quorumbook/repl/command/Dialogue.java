@@ -26,22 +26,29 @@ public final class Dialogue implements Conversation {
     private static final String UNDECODABLE = "That line has bytes that are not text in the terminal's encoding, so it"
             + " was not run. Set the terminal and LANG to UTF-8.";
 
-    private final Desk desk;
+    private final PlayMode mode;
+    /** The lesson's, or the playground's. */
+    private volatile Desk desk;
+
     private final InputReader reader;
-    private final Completing completing;
     private final Predicate<Command> allowed;
     private volatile Optional<Thread> busy = Optional.empty();
     /** How often Ctrl-C was pressed: a line, and each script around it, compares with what it was when it began. */
     private final AtomicInteger interrupts = new AtomicInteger();
 
     public Dialogue(Desk desk) {
-        this(desk, any -> true);
+        this(PlayMode.unavailable(desk));
     }
 
-    private Dialogue(Desk desk, Predicate<Command> allowed) {
-        this.desk = desk;
-        this.reader = new InputReader(desk.languages()::isUnfinished);
-        this.completing = new Completing(desk);
+    /** With {@code /play}. The caller closes the mode. */
+    public Dialogue(PlayMode mode) {
+        this(mode, any -> true);
+    }
+
+    private Dialogue(PlayMode mode, Predicate<Command> allowed) {
+        this.mode = mode;
+        this.desk = mode.desk();
+        this.reader = new InputReader(java -> mode.desk().languages().isUnfinished(java));
         this.allowed = allowed;
     }
 
@@ -50,7 +57,7 @@ public final class Dialogue implements Conversation {
      * whoever judges it.
      */
     public static Dialogue unattended(Desk desk) {
-        return new Dialogue(desk, Allowed::toStrangers);
+        return new Dialogue(PlayMode.unavailable(desk), Allowed::toStrangers);
     }
 
     @Override
@@ -60,7 +67,7 @@ public final class Dialogue implements Conversation {
 
     @Override
     public Optional<String> offered() {
-        return desk.offered();
+        return mode.isOn() ? Optional.empty() : desk.offered();
     }
 
     @Override
@@ -110,6 +117,7 @@ public final class Dialogue implements Conversation {
         } finally {
             busy = Optional.empty();
             Thread.interrupted();
+            desk = mode.desk();
             desk.over();
         }
     }
@@ -152,7 +160,7 @@ public final class Dialogue implements Conversation {
     private Turn zkServer(String input) throws InterruptedException {
         new ZkServerScript(desk, (command, server) -> {
                     desk.typed("/" + command.name() + " " + server);
-                    command.run(desk, new Words(server.toString()));
+                    mode.control(command, new Words(server.toString()));
                 })
                 .run(input);
         return Turn.DONE;
@@ -224,7 +232,7 @@ public final class Dialogue implements Conversation {
         } else {
             desk.taken("/" + text);
         }
-        Reply reply = command.get().run(desk, new Words(Variables.expand(desk, new Words(text).rest())));
+        Reply reply = mode.run(command.get(), new Words(Variables.expand(desk, new Words(text).rest())));
         if (!reply.page().isEmpty()) {
             desk.screen().show(reply.page());
         }
@@ -264,14 +272,14 @@ public final class Dialogue implements Conversation {
     @Override
     public void interrupt() {
         interrupts.incrementAndGet();
-        if (!desk.languages().interrupt()) {
+        if (!mode.desk().languages().interrupt()) {
             busy.ifPresent(Thread::interrupt);
         }
     }
 
     @Override
     public List<Suggestion> complete(String input, int cursor) {
-        return completing.of(input, cursor, Language.of(input));
+        return new Completing(desk).of(input, cursor, Language.of(input));
     }
 
     @Override
@@ -287,6 +295,6 @@ public final class Dialogue implements Conversation {
 
     @Override
     public Status status() {
-        return StatusLine.of(desk);
+        return StatusLine.of(mode.desk());
     }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonException;
 import quorumbook.lessons.LessonId;
@@ -23,6 +24,7 @@ public final class Book {
     private final Path home;
     private final Optional<CourseFolder> course;
     private final Syllabus syllabus;
+    private final Optional<ClusterSpec> playground;
 
     /** Grading a class opens the same lesson hundreds of times. */
     private final Map<LessonId, Read> lessons = new ConcurrentHashMap<>();
@@ -33,6 +35,23 @@ public final class Book {
         this.home = home;
         this.course = course;
         this.syllabus = course.isPresent() ? course.get().syllabus() : Syllabus.in(home.resolve("lessons"));
+        this.playground = Optional.empty();
+    }
+
+    private Book(Book book, ClusterSpec playground) {
+        this.home = book.home;
+        this.course = book.course;
+        this.syllabus = book.syllabus;
+        this.playground = Optional.of(playground);
+    }
+
+    /** The same lessons, and outside the syllabus {@link Playground#LESSON} with that cluster. */
+    Book withPlayground(ClusterSpec cluster) {
+        return new Book(this, cluster);
+    }
+
+    private boolean isPlayground(LessonId id) {
+        return playground.isPresent() && id.equals(Playground.LESSON.id());
     }
 
     /** The built-in course of the project in {@code home}. Lessons are read when they are opened. */
@@ -66,6 +85,9 @@ public final class Book {
 
     /** As its text is now: an author may be writing it. */
     public Lesson lesson(LessonId id) {
+        if (isPlayground(id)) {
+            return Playground.LESSON;
+        }
         LessonReader reader = new LessonReader(folderWith(id + ".md"));
         Instant written = Instant.ofEpochMilli(reader.file(id).toFile().lastModified());
         Read before = lessons.get(id);
@@ -95,6 +117,9 @@ public final class Book {
 
     /** The exercise, or else the cluster that the lesson names for its run blocks. */
     Optional<Lab> servers(LessonId id) {
+        if (isPlayground(id)) {
+            return playground.map(cluster -> new PracticeCluster(LabId.of(id.toString()), cluster));
+        }
         return lab(id).or(() ->
                 lesson(id).cluster().map(cluster -> new PracticeCluster(LabId.of(id.toString()), cluster)));
     }

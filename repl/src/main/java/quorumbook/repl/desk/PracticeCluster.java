@@ -12,12 +12,11 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.Lesson;
 
-/** The servers of a lesson that has no exercise. */
-record PracticeCluster(LabId id, Lesson.Servers servers) implements Lab {
+/** The servers of the playground, or of a lesson that has no exercise. */
+record PracticeCluster(LabId id, ClusterSpec cluster) implements Lab {
 
-    @Override
-    public ClusterSpec cluster() {
-        return servers.kafka() ? KRaft.combined(servers.count()) : Ensemble.of(servers.count());
+    PracticeCluster(LabId id, Lesson.Servers servers) {
+        this(id, servers.kafka() ? KRaft.combined(servers.count()) : Ensemble.of(servers.count()));
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class Program implements AutoCloseable {
     private Optional<Cells> cells = Optional.empty();
     private Optional<Compilers> compilers = Optional.empty();
     private Optional<Backends.Chosen> chosen = Optional.empty();
+    private Optional<Backend> onStandardPorts = Optional.empty();
     private volatile Optional<Clusters> clusters = Optional.empty();
     // Not this: whoever closes the program need not wait until old servers have ended.
     private final Object sweeping = new Object();
@@ -128,10 +129,22 @@ public final class Program implements AutoCloseable {
 
     /** What one more of several that work side by side has to itself; it ends when it is closed, or with this. */
     public synchronized Station station() {
+        return station(chosen().backend());
+    }
+
+    /** The same, with clusters on ports 2181 and 9092 if those are free. */
+    synchronized Station stationOnStandardPorts() {
+        if (onStandardPorts.isEmpty()) {
+            onStandardPorts = Optional.of(chosen().backend().onStandardPorts());
+        }
+        return station(onStandardPorts.get());
+    }
+
+    private Station station(Backend backend) {
         if (closed) {
             throw new ClusterException(CLOSING);
         }
-        Station station = new Station(chosen().backend(), run);
+        Station station = new Station(backend, run);
         stations.add(station);
         return station;
     }

@@ -34,15 +34,20 @@ public final class InteractivePrompt {
 
     /** Talks until {@code /exit} or Ctrl-D; returns the exit status of the program. */
     public static int run(Conversation conversation, InteractiveScreen screen, Path history) {
-        new InteractivePrompt(conversation, screen, history).talk();
+        return run(conversation, screen, history, "");
+    }
+
+    /** The same, after it has run {@code first}, which Ctrl-C can stop like any input. */
+    public static int run(Conversation conversation, InteractiveScreen screen, Path history, String first) {
+        new InteractivePrompt(conversation, screen, history).talk(first);
         return 0;
     }
 
-    private void talk() {
+    private void talk(String first) {
         screen.follow(conversation::status);
         Line line = screen.keyboard() == Keyboard.COOKED ? cooked() : edited();
         boolean offers = true;
-        Turn turn = Turn.DONE;
+        Turn turn = first.isEmpty() ? Turn.DONE : submit(first);
         while (turn != Turn.LEAVE) {
             try {
                 String input = line.read(offers ? conversation.offered().orElse("") : "");

@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.cluster.Software;
 
 /** Writes what the servers of one cluster read. */
@@ -30,7 +31,7 @@ public final class ConfigWriter {
 
     /** Whether the shape's nodes carry a {@link KRaftIdentity}, so that a checkpoint must be had first. */
     public static boolean needsCheckpoint(ClusterSpec spec) {
-        return spec instanceof KRaft;
+        return spec instanceof KRaft || spec instanceof SideBySide;
     }
 
     /** The files of one node; a KRaft node gets a new {@code directory.id} each time, as a new disk would. */
@@ -51,6 +52,10 @@ public final class ConfigWriter {
     private String text(NodeSpec node, Layout layout) {
         if (spec instanceof HandInstalled theirs) {
             return asItStands(theirs.configuration(node.id()));
+        }
+        if (spec instanceof SideBySide both) {
+            ClusterSpec own = node.software() == Software.ZOOKEEPER ? both.ensemble() : both.kafka();
+            return new ConfigWriter(own, identity).text(node, layout);
         }
         if (node.software() == Software.ZOOKEEPER) {
             return new ZooKeeperText(ensemble()).write(node, layout);

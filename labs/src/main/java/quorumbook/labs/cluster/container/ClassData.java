@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
@@ -66,7 +67,7 @@ record ClassData(Engine engine, Labels labels, Keepsakes keepsakes) {
                         .withName(volume(image))
                         .withLabels(labels.ofHome())
                         .exec());
-        try (ContainerCluster cluster = launch.begin()) {
+        try (ContainerCluster cluster = launch.begin(ClientPorts.RANDOM)) {
             cluster.awaitReady(READY, Progress.silent());
             cluster.end(writer(software).id(), WRITING_SECONDS);
         }

@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -38,6 +39,7 @@ public final class ContainerBackend implements Backend {
     private static final AtomicBoolean GUARDED = new AtomicBoolean();
 
     private final Map<String, String> environment;
+    private final ClientPorts clientPorts;
     private Optional<Engine> connected = Optional.empty();
 
     /** Configured by this program's environment and system properties. */
@@ -46,7 +48,17 @@ public final class ContainerBackend implements Backend {
     }
 
     ContainerBackend(Map<String, String> environment) {
+        this(environment, ClientPorts.RANDOM);
+    }
+
+    private ContainerBackend(Map<String, String> environment, ClientPorts clientPorts) {
         this.environment = Map.copyOf(environment);
+        this.clientPorts = clientPorts;
+    }
+
+    @Override
+    public Backend onStandardPorts() {
+        return new ContainerBackend(environment, ClientPorts.STANDARD);
     }
 
     @Override
@@ -105,7 +117,7 @@ public final class ContainerBackend implements Backend {
         }
         progress.phase("connecting to the Docker engine");
         ClassData archives = archives(run);
-        return launch(spec, run, progress, (node, image) -> archives.of(image)).begin();
+        return launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts);
     }
 
     /**

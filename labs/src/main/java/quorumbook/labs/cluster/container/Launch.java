@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
@@ -73,9 +74,11 @@ final class Launch {
     }
 
     /** The cluster, its nodes running unless the shape is stopped at first. */
-    ContainerCluster begin() {
+    ContainerCluster begin(ClientPorts clientPorts) {
         for (int attempt = 1; ; attempt++) {
-            ContainerCluster cluster = Halfway.never(this::create);
+            // The engine may refuse a standard port that looks free from here, and would do so each time.
+            ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
+            ContainerCluster cluster = Halfway.never(() -> create(wanted));
             try {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase("starting " + spec.describe());
@@ -95,12 +98,12 @@ final class Launch {
         }
     }
 
-    private ContainerCluster create() {
+    private ContainerCluster create(ClientPorts clientPorts) {
         progress.phase("creating " + spec.describe());
         String name = "quorumbook-" + labels.run() + "-" + NUMBER.incrementAndGet();
         List<NodeSpec> specs = spec.nodes();
         List<NodeId> ids = specs.stream().map(NodeSpec::id).toList();
-        LoopbackPorts ports = LoopbackPorts.choose(ids);
+        LoopbackPorts ports = LoopbackPorts.choose(ids, clientPorts);
         Networks networks = Networks.create(engine, labels, name, ids);
         try {
             List<ContainerNode> created = Together.map(specs, node -> {

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.PortRange;
+import quorumbook.labs.cluster.StandardPort;
 
 /** Ports that were free a moment ago; while a node is down, a claim keeps other workbooks from its port. */
 final class LoopbackPorts implements AutoCloseable {
@@ -29,11 +31,14 @@ final class LoopbackPorts implements AutoCloseable {
     }
 
     /** Chooses a port for each node, and keeps other workbooks from them. */
-    static LoopbackPorts choose(List<NodeId> nodes) {
+    static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts) {
         Map<NodeId, Integer> chosen = new HashMap<>();
         List<PortClaim> claims = new ArrayList<>();
         for (NodeId node : nodes) {
-            chosen.put(node, free(claims));
+            Optional<StandardPort> preferred = clientPorts.preferredFor(node);
+            Optional<PortClaim> claim = preferred.flatMap(StandardPort::claim);
+            claim.ifPresent(claims::add);
+            chosen.put(node, claim.isPresent() ? preferred.orElseThrow().number() : free(claims));
         }
         return new LoopbackPorts(chosen, claims);
     }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Folders;
@@ -47,7 +48,13 @@ final class ClusterGround {
         this.copies = new Copies(folder.resolve(KEPT));
     }
 
-    static ClusterGround prepare(ClusterSpec spec, Path folder, ConfigWriter writer, Commands commands, PidFiles pids)
+    static ClusterGround prepare(
+            ClusterSpec spec,
+            Path folder,
+            ConfigWriter writer,
+            Commands commands,
+            PidFiles pids,
+            ClientPorts clientPorts)
             throws IOException {
         Ports ports = new Ports(new Random());
         List<Node> nodes = new ArrayList<>();
@@ -59,7 +66,7 @@ final class ClusterGround {
                 nodes.add(new Node(node, home, disk, NodePorts.claim(theirs.doors(node.id())), pids));
                 continue;
             }
-            NodePorts own = NodePorts.reserve(node.software(), ports);
+            NodePorts own = NodePorts.reserve(node.software(), ports, clientPorts.preferredFor(node.id()));
             nodes.add(new Node(node, home, new Disk.Own(home.resolve(DATA)), own, pids));
             if (node.id().kind() == NodeId.Kind.ZK) {
                 ensemble.put(node.id(), own.address());

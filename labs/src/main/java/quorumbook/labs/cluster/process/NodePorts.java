@@ -8,6 +8,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.cluster.config.Address;
 
 /** The ports of one server, the same for its cluster's life, held for it until its first start. */
@@ -22,10 +23,12 @@ final class NodePorts {
         this.others = others;
     }
 
-    static NodePorts reserve(Software software, Ports ports) {
+    static NodePorts reserve(Software software, Ports ports, Optional<StandardPort> preferred) {
         int count = software == Software.ZOOKEEPER ? 3 : 2;
-        List<Ports.Reserved> reserved =
-                Stream.generate(ports::reserve).limit(count).toList();
+        List<Ports.Reserved> reserved = Stream.concat(
+                        preferred.flatMap(Ports::claim).stream(), Stream.generate(ports::reserve))
+                .limit(count)
+                .toList();
         List<Endpoint> doors = reserved.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();

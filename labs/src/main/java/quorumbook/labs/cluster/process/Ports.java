@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.cluster.PortTaken;
+import quorumbook.labs.cluster.StandardPort;
 
 /** Free ports on loopback, found by binding and held until their server binds them; a claim keeps other workbooks from them. */
 final class Ports {
@@ -105,6 +106,11 @@ final class Ports {
                 SharedClaims.giveBack(port);
             }
         });
+    }
+
+    /** Empty if the port is in use. It is not held for its server, only kept from other workbooks. */
+    static Optional<Reserved> claim(StandardPort port) {
+        return port.claim().map(claim -> new Reserved(port.number(), new Socket(), claim::close));
     }
 
     /** The claim that is in the way may be that of our own last cluster, {@link #INHERITED}. */

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -35,7 +36,22 @@ public final class ProcessBackend implements Backend {
     static final String NAME = "processes";
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
 
-    private final Map<Path, Workshop> workshops = new ConcurrentHashMap<>();
+    private final Map<Path, Workshop> workshops;
+    private final ClientPorts clientPorts;
+
+    public ProcessBackend() {
+        this(new ConcurrentHashMap<>(), ClientPorts.RANDOM);
+    }
+
+    private ProcessBackend(Map<Path, Workshop> workshops, ClientPorts clientPorts) {
+        this.workshops = workshops;
+        this.clientPorts = clientPorts;
+    }
+
+    @Override
+    public Backend onStandardPorts() {
+        return new ProcessBackend(workshops, ClientPorts.STANDARD);
+    }
 
     @Override
     public String name() {
@@ -72,7 +88,7 @@ public final class ProcessBackend implements Backend {
 
     ProcessCluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
         progress.phase("preparing " + spec.describe());
-        ClusterGround ground = workshop(run).prepare(spec, run, commands);
+        ClusterGround ground = workshop(run).prepare(spec, run, commands, clientPorts);
         ProcessCluster cluster = new ProcessCluster(ground, capabilities(spec), OpenClusters::remove);
         OpenClusters.add(cluster);
         try {

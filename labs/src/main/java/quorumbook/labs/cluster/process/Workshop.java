@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Folders;
@@ -50,7 +51,7 @@ final class Workshop {
     }
 
     /** The ground of a new cluster; if it cannot be laid, nothing of it is left. */
-    ClusterGround prepare(ClusterSpec spec, Run run, Commands commands) {
+    ClusterGround prepare(ClusterSpec spec, Run run, Commands commands, ClientPorts clientPorts) {
         Path clusters = run.folder().resolve(FOLDER);
         try {
             Files.createDirectories(clusters);
@@ -60,7 +61,7 @@ final class Workshop {
                     : KRaftIdentity.none();
             PidFiles pids = new PidFiles(folder, run.id());
             ClusterGround ground =
-                    ClusterGround.prepare(spec, folder, new ConfigWriter(spec, identity), commands, pids);
+                    ClusterGround.prepare(spec, folder, new ConfigWriter(spec, identity), commands, pids, clientPorts);
             return laid(ground);
         } catch (IOException e) {
             throw unwritable(clusters, e);

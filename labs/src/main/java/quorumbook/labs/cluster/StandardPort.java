@@ -1,0 +1,87 @@
+package quorumbook.labs.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.await.Eventually;
+
+/**
+ * The client port that tutorials use, and the node that gets it in the playground. A server of the user's own may listen there,
+ * so this class only ever binds the port and never connects to it.
+ */
+public record StandardPort(NodeId node, int number) {
+    public static final List<StandardPort> ALL =
+            List.of(new StandardPort(NodeId.zk(1), 2181), new StandardPort(NodeId.kafka(1), 9092));
+
+    private static final String HOST = "127.0.0.1";
+
+    /** A process that is being forked briefly keeps the sockets of the cluster that was closed a moment ago. */
+    private static final Duration RELEASE = Duration.ofSeconds(1);
+
+    public static Optional<StandardPort> of(NodeId node) {
+        return ALL.stream().filter(port -> port.node.equals(node)).findFirst();
+    }
+
+    /** Claims the port for a new cluster; empty if another program or another workbook has it. */
+    public Optional<PortClaim> claim() {
+        try {
+            return Eventually.look(RELEASE, this::tryClaim, Optional::isPresent)
+                    .last()
+                    .flatMap(claim -> claim);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("The wait for port " + number + " was interrupted.", e);
+        }
+    }
+
+    private Optional<PortClaim> tryClaim() {
+        // On macOS, binding one address succeeds although a server listens on all of them. And "localhost" may mean
+        // ::1.
+        boolean isFree =
+                canBind(HOST, number) && canBind("0.0.0.0", number) && (canBind("::1", number) || !canBind("::1", 0));
+        return isFree ? PortClaim.on(number) : Optional.empty();
+    }
+
+    private static boolean canBind(String host, int port) {
+        try (Socket socket = new Socket()) {
+            // Closed connections of an earlier server may still be in TIME_WAIT.
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(host, port));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Occupies the port while its node is down. Clients keep reconnecting to it, and must not reach a server that the user
+     * starts meanwhile. They are refused, because the socket does not listen.
+     *
+     * @return what frees the port again; empty if it is in use
+     */
+    public Optional<Runnable> occupy() {
+        Socket socket = new Socket();
+        try {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(HOST, number));
+            // Linux lets another socket listen on the port as long as this option is set on both.
+            socket.setReuseAddress(false);
+            return Optional.of(() -> close(socket));
+        } catch (IOException e) {
+            close(socket);
+            return Optional.empty();
+        }
+    }
+
+    private static void close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
