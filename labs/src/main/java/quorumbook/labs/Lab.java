@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
+import quorumbook.labs.observe.Observation;
 
 /** One exercise as the machine sees it: its cluster, its values, its beginning, what to look at in the end, what to claim. */
 public interface Lab {
@@ -80,6 +81,18 @@ public interface Lab {
     /** Whether the learner may go on, once {@code /await} has seen the servers settle. */
     default boolean isAtRest(Bench bench) throws Exception {
         return true;
+    }
+
+    /**
+     * Why the attempt cannot pass unless the learner starts over, in whole sentences. The prompt asks after a server command,
+     * {@code /await}, {@code /cluster} and {@code /predict}, shows each reason once, and offers {@code /reset}. It is no part of a
+     * verdict. Return a reason only if it is certain, and decide from the arguments alone, because the prompt waits for it.
+     *
+     * @param history what the learner has done and answered so far
+     * @param settled the servers now; empty unless they were seen to have settled since the last command that acted on them
+     */
+    default Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        return Optional.empty();
     }
 
     /**

@@ -32,6 +32,9 @@ public final class Dialogue implements Conversation {
 
     private final InputReader reader;
     private final Predicate<Command> allowed;
+    /** Empty for a submission, where nobody could follow it. */
+    private final Optional<ResetAdvice> advice;
+
     private volatile Optional<Thread> busy = Optional.empty();
     /** How often Ctrl-C was pressed: a line, and each script around it, compares with what it was when it began. */
     private final AtomicInteger interrupts = new AtomicInteger();
@@ -42,10 +45,11 @@ public final class Dialogue implements Conversation {
 
     /** With {@code /play}. The caller closes the mode. */
     public Dialogue(PlayMode mode) {
-        this(mode, any -> true);
+        this(mode, any -> true, Optional.of(new ResetAdvice()));
     }
 
-    private Dialogue(PlayMode mode, Predicate<Command> allowed) {
+    private Dialogue(PlayMode mode, Predicate<Command> allowed, Optional<ResetAdvice> advice) {
+        this.advice = advice;
         this.mode = mode;
         this.desk = mode.desk();
         this.reader = new InputReader(java -> mode.desk().languages().isUnfinished(java));
@@ -57,7 +61,7 @@ public final class Dialogue implements Conversation {
      * whoever judges it.
      */
     public static Dialogue unattended(Desk desk) {
-        return new Dialogue(PlayMode.unavailable(desk), Allowed::toStrangers);
+        return new Dialogue(PlayMode.unavailable(desk), Allowed::toStrangers, Optional.empty());
     }
 
     @Override
@@ -161,8 +165,10 @@ public final class Dialogue implements Conversation {
         new ZkServerScript(desk, (command, server) -> {
                     desk.typed("/" + command.name() + " " + server);
                     mode.control(command, new Words(server.toString()));
+                    advice.ifPresent(ResetAdvice::serversChanged);
                 })
                 .run(input);
+        advice.ifPresent(each -> each.show(desk));
         return Turn.DONE;
     }
 
@@ -236,6 +242,7 @@ public final class Dialogue implements Conversation {
         if (!reply.page().isEmpty()) {
             desk.screen().show(reply.page());
         }
+        advice.ifPresent(each -> each.after(command.get(), desk));
         return reply.scripts().isPresent() ? all(reply.scripts().get()) : reply.turn();
     }
 

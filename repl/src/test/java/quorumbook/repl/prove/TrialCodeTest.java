@@ -35,6 +35,10 @@ class TrialCodeTest {
                     return List.of(CLAIM, usedByTheCheckAlone());
                 }
 
+                public String reasonToReset() {
+                    return "start over";
+                }
+
                 static Verdict judge() {
                     return Verdict.pass("evidence");
                 }
@@ -112,6 +116,7 @@ class TrialCodeTest {
             List.of(CLAIM, | List.of("new", CLAIM,
             "evidence"     | "better evidence"
             "helper"       | "another helper"
+            start over     | begin again
             return 23      | return 24
             return 31      | return 32
             // a comment   | /* another "comment */

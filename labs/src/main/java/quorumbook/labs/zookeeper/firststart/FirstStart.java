@@ -7,9 +7,12 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /**
@@ -38,6 +41,11 @@ public final class FirstStart extends Exercise {
     @Override
     public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
         return EnsembleProbe.situation(bench);
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        return ResetReason.of(Evidence.of(history), settled);
     }
 
     @Override

@@ -57,7 +57,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         return starts().where(evidence.before(answer)::contains).all().size();
     }
 
-    private Deadline deadline(int server) {
+    Deadline deadline(int server) {
         return new Deadline(Message.of("zk{0} is started", server), answer -> startsBefore(answer) < server);
     }
 

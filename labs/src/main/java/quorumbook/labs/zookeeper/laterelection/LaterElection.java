@@ -20,6 +20,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Elections;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Question;
@@ -145,6 +146,11 @@ public final class LaterElection extends Exercise {
             }
         }
         return seen;
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        return settled.flatMap(seen -> ResetReason.of(Evidence.of(history), seen));
     }
 
     @Override
