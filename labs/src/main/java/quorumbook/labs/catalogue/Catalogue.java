@@ -17,6 +17,7 @@ import quorumbook.labs.zookeeper.configuration.Configuration;
 import quorumbook.labs.zookeeper.discovery.Discovery;
 import quorumbook.labs.zookeeper.epochbeatszxid.EpochBeatsZxid;
 import quorumbook.labs.zookeeper.firststart.FirstStart;
+import quorumbook.labs.zookeeper.firstwatch.FirstWatch;
 import quorumbook.labs.zookeeper.install.Install;
 import quorumbook.labs.zookeeper.laterelection.LaterElection;
 import quorumbook.labs.zookeeper.loadbalancing.LoadBalancing;
@@ -34,6 +35,7 @@ public final class Catalogue {
     private static final List<Lab> LABS = List.of(
             new Tree(),
             new NodeKinds(),
+            new FirstWatch(),
             new CompareAndSet(),
             new SessionsAndExpiry(),
             new OneShotWatches(),

@@ -1,0 +1,2 @@
+// caught by: price-is-watched
+// the lesson's own lines

@@ -1,0 +1,105 @@
+package quorumbook.labs.zookeeper.firstwatch;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.TreeChecks;
+import quorumbook.labs.kit.Trial;
+
+/** Data watches and child watches: which change notifies which, and that a watch fires once. */
+public final class FirstWatch extends Exercise {
+    private static final String IN_PLACE = "znodes-are-in-place";
+    private static final AnswerType<List<String>> EVENT = AnswerType.oneOf(
+            "NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged or none",
+            "NodeDataChanged",
+            Map.of(
+                    "none", List.of(),
+                    "nodecreated", List.of("NodeCreated"),
+                    "nodedeleted", List.of("NodeDeleted"),
+                    "nodedatachanged", List.of("NodeDataChanged"),
+                    "nodechildrenchanged", List.of("NodeChildrenChanged")));
+    private static final Question<Long> TWO_SETS = new Question<>(
+            "two-sets", "After get -w, the value is set twice. How many events arrive?", AnswerType.number());
+    private static final Question<List<String>> CHILD_CREATED =
+            new Question<>("child-created", "After get -w, a child is created. Which event arrives, if any?", EVENT);
+    private static final Question<List<String>> CHILD_DELETED =
+            new Question<>("child-deleted", "After ls -w, a child is deleted. Which event arrives, if any?", EVENT);
+
+    public FirstWatch() {
+        super(named("zookeeper/first-watch")
+                .given(draw -> draw.word("shop", "/shop-").word("play", "/play-"))
+                .asks(TWO_SETS, CHILD_CREATED, CHILD_DELETED)
+                .znode("$play", "red")
+                .znode("$shop/price", "10")
+                .znode("$shop/orders", "")
+                .trial(0, FirstWatch::trial));
+    }
+
+    private static void trial(Trial trial) throws Exception {
+        WatchScenario scenario = new WatchScenario(trial);
+        scenario.runExperiments();
+        long lastChange = scenario.inspectShop();
+        trial.continueIf(trial.passes(IN_PLACE));
+        scenario.changeShop(lastChange);
+    }
+
+    @Override
+    public List<Check> checks() {
+        return List.of(
+                check("two-sets-were-predicted", "you predicted the events of two changes", e -> {
+                    List<String> events = e.get(WatchScenario.TWO_SETS);
+                    return TWO_SETS.answer(e)
+                            .compare((long) events.size(), "the lab's client got {0}: {1}", events.size(), events);
+                }),
+                check(
+                        "created-child-was-predicted",
+                        "you predicted what a data watch reports of a new child",
+                        e -> predicted(e, CHILD_CREATED, WatchScenario.CHILD_CREATED)),
+                check(
+                        "deleted-child-was-predicted",
+                        "you predicted what a child watch reports of a deleted child",
+                        e -> predicted(e, CHILD_DELETED, WatchScenario.CHILD_DELETED)),
+                safety(
+                        IN_PLACE,
+                        "the shop has price and orders, and is not open yet",
+                        TreeChecks.exactly(List.of("$shop", "$shop/price", "$shop/orders"), "$shop/orders")),
+                check(
+                                "price-is-watched",
+                                "you are notified of a new price",
+                                e -> notified(e, WatchScenario.PRICE, "the value of $shop/price is set"))
+                        .after(IN_PLACE),
+                check(
+                                "orders-are-watched",
+                                "you are notified of a new order",
+                                e -> notified(e, WatchScenario.ORDER, "a child of $shop/orders is created"))
+                        .after(IN_PLACE),
+                check(
+                                "opening-is-watched",
+                                "you are notified when the shop opens",
+                                e -> notified(e, WatchScenario.OPENING, "$shop/open is created"))
+                        .after(IN_PLACE));
+    }
+
+    private static Verdict predicted(Evidence evidence, Question<List<String>> question, Note<List<String>> seen) {
+        List<String> events = evidence.get(seen);
+        return question.answer(evidence).compare(events, "the lab's client got {0}", events);
+    }
+
+    private static Verdict notified(Evidence evidence, Note<Boolean> fired, String template) {
+        String change = evidence.given().fill(template);
+        return evidence.lastTrial().get(fired)
+                ? pass("a watch fires when {0}", change)
+                : evidence.expected("a watch of yours fires when {0}", change)
+                        .see("/hint")
+                        .at(fired)
+                        .actual("none fired: the watch is missing, is of the other kind, or had fired already");
+    }
+}
