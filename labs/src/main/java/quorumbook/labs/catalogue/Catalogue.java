@@ -19,6 +19,7 @@ import quorumbook.labs.zookeeper.epochbeatszxid.EpochBeatsZxid;
 import quorumbook.labs.zookeeper.firststart.FirstStart;
 import quorumbook.labs.zookeeper.firstwatch.FirstWatch;
 import quorumbook.labs.zookeeper.install.Install;
+import quorumbook.labs.zookeeper.javaclient.JavaClient;
 import quorumbook.labs.zookeeper.laterelection.LaterElection;
 import quorumbook.labs.zookeeper.loadbalancing.LoadBalancing;
 import quorumbook.labs.zookeeper.lock.Lock;
@@ -36,6 +37,7 @@ public final class Catalogue {
             new Tree(),
             new NodeKinds(),
             new FirstWatch(),
+            new JavaClient(),
             new CompareAndSet(),
             new SessionsAndExpiry(),
             new OneShotWatches(),

@@ -1,0 +1,13 @@
+// Asks first, and creates an empty znode that it then sets. put returns a value that nobody asked for.
+Stat put(String path, String text) throws KeeperException, InterruptedException {
+    if (zk.exists(path, false) == null) {
+        zk.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+    return zk.setData(path, text.getBytes(), zk.exists(path, false).getVersion());
+}
+
+String read(String path) throws Exception {
+    try (ZooKeeper client = new ZooKeeper(connectString(), 10_000, event -> {})) {
+        return client.exists(path, false) == null ? null : new String(client.getData(path, false, new Stat()), "UTF-8");
+    }
+}

@@ -1,0 +1,18 @@
+// caught by: put-creates
+// The znode goes with the session.
+void put(String path, String text) throws Exception {
+    byte[] data = text.getBytes(StandardCharsets.UTF_8);
+    try {
+        zk.create(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    } catch (KeeperException.NodeExistsException e) {
+        zk.setData(path, data, -1);
+    }
+}
+
+String read(String path) throws Exception {
+    try {
+        return new String(zk.getData(path, false, null), StandardCharsets.UTF_8);
+    } catch (KeeperException.NoNodeException e) {
+        return null;
+    }
+}

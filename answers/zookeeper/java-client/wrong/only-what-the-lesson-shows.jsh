@@ -1,0 +1,2 @@
+// caught by: put-creates
+// the lesson's own lines
