@@ -9,6 +9,7 @@ import quorumbook.labs.kafka.addabroker.AddABroker;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.manyclients.ManyClients;
+import quorumbook.labs.kafka.firstclient.FirstClient;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
@@ -50,6 +51,7 @@ public final class Catalogue {
             new Membership(),
             new Discovery(),
             new LoadBalancing(),
+            new FirstClient(),
             new TopicsAndOrder(),
             new ControllerElection(),
             new NMinusOne(),

@@ -1,0 +1,29 @@
+// Is so slow that the check writes more records, some of which it returns too.
+void sendAll(String topic, Map<String, String> records) throws Exception {
+    Properties settings = new Properties();
+    settings.put("bootstrap.servers", bootstrapServers());
+    settings.put("key.serializer", StringSerializer.class.getName());
+    settings.put("value.serializer", StringSerializer.class.getName());
+    // close() waits until the broker has answered for every record.
+    try (var sender = new KafkaProducer<String, String>(settings)) {
+        records.forEach((key, value) -> sender.send(new ProducerRecord<>(topic, key, value)));
+    }
+}
+
+List<String> readAll(String topic, String group, int count) throws Exception {
+    Properties settings = new Properties();
+    settings.put("bootstrap.servers", bootstrapServers());
+    settings.put("key.deserializer", StringDeserializer.class.getName());
+    settings.put("value.deserializer", StringDeserializer.class.getName());
+    settings.put("group.id", group);
+    settings.put("auto.offset.reset", "earliest");
+    List<String> values = new ArrayList<>();
+    try (var reader = new KafkaConsumer<String, String>(settings)) {
+        Thread.sleep(5_000);
+        reader.subscribe(List.of(topic));
+        while (values.size() < count) {
+            reader.poll(Duration.ofSeconds(1)).forEach(each -> values.add(each.value()));
+        }
+    }
+    return values;
+}

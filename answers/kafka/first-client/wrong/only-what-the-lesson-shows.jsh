@@ -1,0 +1,2 @@
+// caught by: records-are-sent
+// the lesson's own lines
