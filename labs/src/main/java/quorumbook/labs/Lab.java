@@ -14,6 +14,9 @@ import quorumbook.labs.observe.Observation;
 
 /** One exercise as the machine sees it: its cluster, its values, its beginning, what to look at in the end, what to claim. */
 public interface Lab {
+    /** The default of {@link #trafficMegabytes}. */
+    int TRAFFIC_MEGABYTES = 128;
+
     LabId id();
 
     ClusterSpec cluster();
@@ -34,6 +37,11 @@ public interface Lab {
     /** How many copies of the learner's own program the trial runs at once: their JVMs are started ahead. */
     default int programs() {
         return 0;
+    }
+
+    /** The sandbox's limit on the traffic of one attempt, in which large requests to ZooKeeper count 16 times. */
+    default int trafficMegabytes() {
+        return TRAFFIC_MEGABYTES;
     }
 
     /**

@@ -200,6 +200,11 @@ public final class ClientLink implements AutoCloseable {
         return gate.requests(kind);
     }
 
+    /** The bytes of the longest ZooKeeper request or reply so far, counted as {@code jute.maxbuffer} counts them. */
+    public int longestPacket() {
+        return gate.longestPacket();
+    }
+
     /** How many notifications of watches have come back on this link. */
     public long notifications() {
         return gate.notifications();

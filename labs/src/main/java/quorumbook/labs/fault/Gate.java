@@ -28,6 +28,7 @@ final class Gate {
     private final Map<Integer, Long> asked = new HashMap<>();
     private final List<Handshake> handshakes = new ArrayList<>();
     private long told;
+    private int longestPacket;
     private Optional<Meanwhile> meanwhile = Optional.empty();
 
     /** A request that is wanted; {@code below}: what it is about begins so, the empty text for whatever it is about. */
@@ -172,6 +173,15 @@ final class Gate {
     /** Counts a notification of the server's. */
     synchronized void told() {
         told++;
+    }
+
+    /** Hears of a request or a reply, with its length in front. */
+    synchronized void saw(byte[] frame) {
+        longestPacket = Math.max(longestPacket, frame.length - Integer.BYTES);
+    }
+
+    synchronized int longestPacket() {
+        return longestPacket;
     }
 
     synchronized long requests() {

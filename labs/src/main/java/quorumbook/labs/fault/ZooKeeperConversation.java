@@ -43,6 +43,7 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public synchronized Optional<byte[]> request(byte[] frame) throws IOException {
+        gate.saw(frame);
         awaitHeldReply();
         boolean first = !requested;
         requested = true;
@@ -74,6 +75,7 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public synchronized Optional<byte[]> reply(byte[] frame) {
+        gate.saw(frame);
         boolean first = !replied;
         replied = true;
         ByteBuffer buffer = ByteBuffer.wrap(frame);

@@ -59,6 +59,16 @@ class ConversationTest {
     }
 
     @Test
+    void measuresTheLongestPacketInEitherDirectionWithoutItsLengthField() throws IOException {
+        conversation.request(record(1, SET_DATA, new SetDataRequest("/blob", new byte[1000], -1)));
+        conversation.reply(reply(1));
+        assertThat(gate.longestPacket()).isEqualTo(1025);
+
+        conversation.reply(new byte[2004]);
+        assertThat(gate.longestPacket()).isEqualTo(2000);
+    }
+
+    @Test
     void takesNoRequestThatWasRefusedForOneThatWasDone() throws IOException {
         conversation.request(request(1, CREATE_2));
         assertThat(conversation.reply(reply(1, BAD_VERSION))).isPresent();

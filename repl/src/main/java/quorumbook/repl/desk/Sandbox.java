@@ -50,6 +50,7 @@ final class Sandbox {
 
     /** Where servers are installed by hand, what the submission writes outlives its JVM, and the lab can look at it. */
     void connect(Attempt attempt) {
+        ground.limitTraffic(attempt.lab().trafficMegabytes());
         if (attempt.cluster().spec() instanceof HandInstalled theirs) {
             try {
                 attempt.bench().lend(ground.share(theirs.folder()));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import quorumbook.labs.Lab;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cell.Furniture;
@@ -17,13 +18,14 @@ import quorumbook.labs.cluster.Run;
 
 /** Starts JVMs in cells, with the agent and nothing else of ours, and remembers what they were ended for. */
 public final class CellGround implements Ground, AutoCloseable {
-    private static final long MOST_TRAFFIC = 128L << 20;
+    private static final long MOST_TRAFFIC = (long) Lab.TRAFFIC_MEGABYTES << 20;
     private static final long TRACELESS_TRAFFIC = MOST_TRAFFIC / 8;
 
     private final Cells cells;
     private final Run run;
     private final Set<Limit> noted = new ConcurrentSkipListSet<>();
     private final AtomicLong traffic = new AtomicLong();
+    private volatile long mostTraffic = MOST_TRAFFIC;
     private volatile Optional<Shelf> shelf = Optional.empty();
     private volatile Optional<String> trouble = Optional.empty();
 
@@ -64,7 +66,12 @@ public final class CellGround implements Ground, AutoCloseable {
 
     @Override
     public boolean lets(long more) {
-        return traffic.addAndGet(more) <= MOST_TRAFFIC;
+        return traffic.addAndGet(more) <= mostTraffic;
+    }
+
+    /** Replaces the default limit with an exercise's own. */
+    public void limitTraffic(int megabytes) {
+        mostTraffic = (long) megabytes << 20;
     }
 
     /** Whether servers had so much to do with this that their memory and their disk are not as good as new. */
