@@ -30,6 +30,7 @@ import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
 import quorumbook.labs.zookeeper.rollingrestart.RollingRestart;
 import quorumbook.labs.zookeeper.sessions.SessionsAndExpiry;
+import quorumbook.labs.zookeeper.sizelimit.SizeLimit;
 import quorumbook.labs.zookeeper.tree.Tree;
 
 /** Every lab there is, written down: what is not in this list does not exist. */
@@ -40,6 +41,7 @@ public final class Catalogue {
             new FirstWatch(),
             new JavaClient(),
             new CompareAndSet(),
+            new SizeLimit(),
             new SessionsAndExpiry(),
             new OneShotWatches(),
             new Install(),

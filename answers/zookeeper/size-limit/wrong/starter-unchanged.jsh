@@ -1,0 +1,2 @@
+// caught by: document-is-loaded
+// the starter file

@@ -1,0 +1,40 @@
+package quorumbook.labs.zookeeper.sizelimit;
+
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Znodes;
+
+/** The experiment for both questions: the largest value that fits into a request, and one byte more. */
+final class PacketLimit {
+    /** The default of jute.maxbuffer. */
+    static final int BYTES = 0xfffff;
+
+    static final String CONNECTION_LOSS = "connection-loss";
+    static final Note<Long> LARGEST = Note.number("largest value");
+    static final Note<String> BEYOND = Note.text("result of one byte more");
+
+    /** The request's id and type, the lengths of path and value, and the version. */
+    private static final int SET_DATA_OVERHEAD = 5 * Integer.BYTES;
+
+    private PacketLimit() {}
+
+    static void measure(Trial trial, String path) throws Exception {
+        Znodes.recreate(trial.bench(), path, "");
+        // Not the bench's client, because this one loses its connection.
+        ZooKeeper client = trial.closeAtEnd(new ZooKeeper(trial.cluster().connectString(), 10_000, event -> {}));
+        int largest = BYTES - SET_DATA_OVERHEAD - path.length();
+        client.setData(path, new byte[largest], -1);
+        trial.note(LARGEST, (long) largest);
+        // A value of that size cannot be read, so it must not stay.
+        client.setData(path, new byte[0], -1);
+        try {
+            client.setData(path, new byte[largest + 1], -1);
+            throw new ClusterException("This server's jute.maxbuffer is not the default that the lesson describes.");
+        } catch (KeeperException.ConnectionLossException e) {
+            trial.note(BEYOND, CONNECTION_LOSS);
+        }
+    }
+}
