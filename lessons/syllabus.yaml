@@ -15,10 +15,13 @@ tracks:
           - {name: introduction, difficulty: easy, minutes: 5}
           - {name: tree, difficulty: easy, minutes: 10}
           - {name: node-kinds, difficulty: easy, minutes: 15}
+          - {name: first-watch, difficulty: easy, minutes: 10}
       - title: Java clients
         lessons:
+          - {name: java-client, difficulty: easy, minutes: 15}
           - {name: one-shot-watches, difficulty: medium, minutes: 30}
           - {name: compare-and-set, difficulty: hard, minutes: 40}
+          - {name: size-limit, difficulty: hard, minutes: 40}
           - {name: sessions, difficulty: hard, minutes: 40}
       - title: The ensemble
         lessons:
@@ -42,6 +45,7 @@ tracks:
       - title: First steps
         lessons:
           - {name: introduction, difficulty: easy, minutes: 5}
+          - {name: first-client, difficulty: easy, minutes: 20}
           - {name: topics-and-order, difficulty: medium, minutes: 25}
       - title: Durability
         lessons:

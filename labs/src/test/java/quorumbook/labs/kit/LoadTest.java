@@ -1,6 +1,8 @@
 package quorumbook.labs.kit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class LoadTest {
     @Test
@@ -25,7 +26,8 @@ class LoadTest {
             }
         });
 
-        assertThat(Eventually.holds(Duration.ofSeconds(20), () -> load.acknowledged() >= 3)).isTrue();
+        assertThat(Eventually.holds(Duration.ofSeconds(20), () -> load.acknowledged() >= 3))
+                .isTrue();
         assertThatCode(load::close).doesNotThrowAnyException();
 
         assertThat(tried).startsWith(1L, 2L, 2L, 3L);

@@ -26,7 +26,8 @@ class PipesTest {
 
         assertThat(line.command()).isEqualTo("kafka-reassign-partitions --reassignment-json-file /dev/stdin --execute");
         assertThat(line.inputFile()).contains("my plan.json");
-        assertThat(parse("kafka-delete-records --offset-json-file /dev/stdin").inputFile()).isEmpty();
+        assertThat(parse("kafka-delete-records --offset-json-file /dev/stdin").inputFile())
+                .isEmpty();
     }
 
     private static Pipeline parse(String line) {

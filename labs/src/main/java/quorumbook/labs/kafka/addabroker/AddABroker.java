@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.observe.MetadataLog;
+import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 
@@ -138,6 +140,18 @@ public final class AddABroker extends Exercise {
                     Placement.replicas(partitions), Placement.leaders(partitions)));
         }
         return lines;
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        Evidence evidence = Evidence.of(history);
+        if (evidence.actions().nodes().stream().anyMatch(node -> !node.equals(NEW))) {
+            return Optional.of("kafka1, kafka2 and kafka3 have to run without interruption.");
+        }
+        return evidence.actions()
+                .first()
+                .filter(any -> history.prediction(AT_FIRST.id()).isEmpty())
+                .map(start -> "You started kafka4 before you answered the question.");
     }
 
     @Override

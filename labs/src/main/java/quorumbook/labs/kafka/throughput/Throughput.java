@@ -78,6 +78,12 @@ public final class Throughput extends Exercise {
         }
     }
 
+    /** A submission repeats the learner's runs of kafka-producer-perf-test. */
+    @Override
+    public int trafficMegabytes() {
+        return 1024;
+    }
+
     @Override
     public boolean comparesTimings() {
         return true;

@@ -79,6 +79,22 @@ public final class EpochBeatsZxid extends Exercise {
     }
 
     @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        Evidence evidence = Evidence.of(history);
+        List<NodeId> started = evidence.actions().of(Verb.STARTED).nodes();
+        if (started.stream().limit(2).anyMatch(SECOND::equals)) {
+            return Optional.of("You started zk2, and the election is to be held without it.");
+        }
+        return started.size() > 1
+                        && deadline(evidence)
+                                        .metBy(evidence, LEADER, DECIDER, SURVIVES)
+                                        .outcome()
+                                == Verdict.Outcome.FAIL
+                ? Optional.of("The servers voted before you had answered all three questions.")
+                : Optional.empty();
+    }
+
+    @Override
     public List<Check> checks() {
         String elected = "first-and-third-elected";
         String inTime = "predicted-in-time";

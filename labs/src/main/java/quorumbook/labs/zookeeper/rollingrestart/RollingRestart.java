@@ -35,6 +35,7 @@ import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.observe.CurrentEpochs;
+import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.EnsembleProbe;
 
 /** The learner restarts three servers, one at a time and the leader last, while a client writes. */
@@ -86,6 +87,21 @@ public final class RollingRestart extends Exercise {
     @Override
     public List<String> measurements(History history) {
         return Load.describe(history);
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        Evidence evidence = Evidence.of(history);
+        List<NodeId> touched = evidence.actions().nodes();
+        if (!touched.isEmpty() && history.prediction(WHO_LEADS.id()).isEmpty()) {
+            return Optional.of("You changed a server before you named the leader.");
+        }
+        if (evidence.actions().first().map(Actions::node).equals(Optional.of(LEADER))) {
+            return Optional.of("You took the leader first.");
+        }
+        return oneDownAtATime(evidence).outcome() == Verdict.Outcome.FAIL
+                ? Optional.of("Two servers were down at once.")
+                : Optional.empty();
     }
 
     @Override

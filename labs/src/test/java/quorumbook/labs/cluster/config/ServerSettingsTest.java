@@ -1,8 +1,12 @@
 package quorumbook.labs.cluster.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.jar.JarInputStream;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,13 +17,10 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.ServerSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.ByteArrayInputStream;
-import java.util.jar.JarInputStream;
 
 class ServerSettingsTest {
-    private static final Address ADDRESS = new Address(new Endpoint("127.0.0.1", 1), new Endpoint("127.0.0.1", 2), new Endpoint("127.0.0.1", 3));
+    private static final Address ADDRESS =
+            new Address(new Endpoint("127.0.0.1", 1), new Endpoint("127.0.0.1", 2), new Endpoint("127.0.0.1", 3));
 
     private static NodeFiles files(ClusterSpec spec, NodeId node) {
         Map<NodeId, Address> seen = spec.nodes().stream().collect(Collectors.toMap(NodeSpec::id, any -> ADDRESS));
@@ -28,9 +29,12 @@ class ServerSettingsTest {
 
     @Test
     void aLabsSettingReplacesOurs() {
-        Ensemble spec = Ensemble.of(3).with(ServerSettings.DEFAULT.with("syncLimit", 20)).stopped();
+        Ensemble spec = Ensemble.of(3)
+                .with(ServerSettings.DEFAULT.with("syncLimit", 20))
+                .stopped();
 
-        assertThat(files(spec, NodeId.zk(1)).text().lines().filter(line -> line.startsWith("syncLimit"))).containsExactly("syncLimit=20");
+        assertThat(files(spec, NodeId.zk(1)).text().lines().filter(line -> line.startsWith("syncLimit")))
+                .containsExactly("syncLimit=20");
     }
 
     @Test
@@ -53,17 +57,23 @@ class ServerSettingsTest {
     void aSpareBrokerIsNoVoterAndDoesNotRunAtFirst() {
         KRaft spec = KRaft.combined(3).withSpareBrokers(1);
 
-        assertThat(spec.nodes().stream().map(NodeSpec::id).filter(node -> !spec.runsAtFirst(node))).containsExactly(NodeId.kafka(4));
-        assertThat(files(spec, NodeId.kafka(4)).text()).contains("process.roles=broker\n").doesNotContain("4@");
+        assertThat(spec.nodes().stream().map(NodeSpec::id).filter(node -> !spec.runsAtFirst(node)))
+                .containsExactly(NodeId.kafka(4));
+        assertThat(files(spec, NodeId.kafka(4)).text())
+                .contains("process.roles=broker\n")
+                .doesNotContain("4@");
     }
 
     @Test
     void theMetricsAgentIsLaidWhereItsOptionSays() throws IOException {
-        NodeFiles files = files(KRaft.combined(1).with(ServerSettings.DEFAULT.withMetrics("a:*", "b:*")), NodeId.kafka(1));
+        NodeFiles files =
+                files(KRaft.combined(1).with(ServerSettings.DEFAULT.withMetrics("a:*", "b:*")), NodeId.kafka(1));
 
         assertThat(files.jvmOptions()).contains("-javaagent:./data/metrics-agent.jar=a:*;b:*");
-        try (JarInputStream jar = new JarInputStream(new ByteArrayInputStream(files.data().get("metrics-agent.jar")))) {
-            assertThat(jar.getManifest().getMainAttributes().getValue("Premain-Class")).isEqualTo(MetricsAgent.class.getName());
+        try (JarInputStream jar =
+                new JarInputStream(new ByteArrayInputStream(files.data().get("metrics-agent.jar")))) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("Premain-Class"))
+                    .isEqualTo(MetricsAgent.class.getName());
         }
     }
 
@@ -71,7 +81,8 @@ class ServerSettingsTest {
     void theAgentPublishesNumericAttributes(@TempDir Path folder) {
         MetricsAgent.publish(folder, "java.lang:type=ClassLoading;no.such:*");
 
-        assertThat(folder.resolve(MetricsAgent.FILE)).content()
+        assertThat(folder.resolve(MetricsAgent.FILE))
+                .content()
                 .containsPattern("java.lang:type=ClassLoading\tLoadedClassCount\t\\d+\n")
                 .doesNotContain("Verbose");
     }

@@ -1,5 +1,7 @@
 package quorumbook.labs.kafka.throughput;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,23 +9,23 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.Trial;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import quorumbook.labs.Report;
-import quorumbook.labs.Verdict.Outcome;
 
 class ThroughputTest {
     private final Throughput lab = new Throughput();
 
     /** Rates in thousands per second for three runs of the defaults, the learner and the reference; medians in ms likewise. */
     private Outcome outcome(String check, String rates, String medians) {
-        List<Event> events = new ArrayList<>(List.of(Trial.NUMBER.event(Instant.EPOCH, "1"), new Event.Phase(Instant.EPOCH, "the settings are read")));
+        List<Event> events = new ArrayList<>(List.of(
+                Trial.NUMBER.event(Instant.EPOCH, "1"), new Event.Phase(Instant.EPOCH, "the settings are read")));
         for (String method : List.of("forThroughput", "forLatency")) {
-            events.add(new Event.Called(Instant.EPOCH, "program", method, Event.CallEnd.RETURNED, "{}", Optional.empty()));
+            events.add(
+                    new Event.Called(Instant.EPOCH, "program", method, Event.CallEnd.RETURNED, "{}", Optional.empty()));
         }
         List<String> producers = List.of("DEFAULTS", "LEARNERS", "REFERENCE");
         events.add(new Event.Phase(Instant.EPOCH, "records are sent as fast as possible"));
@@ -67,11 +69,21 @@ class ThroughputTest {
     @ParameterizedTest
     @CsvSource({"7 3 2, PASS", "7 6 2, FAIL", "13 9 8, PASS", "4 4 2, UNKNOWN", "45 45 40, UNKNOWN"})
     void latencyIsJudgedAgainstTheBaselinesOfTheSameTrial(String medians, Outcome expected) {
-        assertThat(outcome("latency-is-low", "50 50 50 300 300 300 400 400 400", medians)).isEqualTo(expected);
+        assertThat(outcome("latency-is-low", "50 50 50 300 300 300 400 400 400", medians))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{interceptor.classes=a.B}", "{compression.type=a.B}", "{linger.ms=-1}", "{linger.ms=201}", "{buffer.memory=1}", "{acks=1}", "{linger.ms}"})
+    @ValueSource(
+            strings = {
+                "{interceptor.classes=a.B}",
+                "{compression.type=a.B}",
+                "{linger.ms=-1}",
+                "{linger.ms=201}",
+                "{buffer.memory=1}",
+                "{acks=1}",
+                "{linger.ms}"
+            })
     void otherSettingsNeverReachTheProducer(String shown) {
         assertThat(Tuning.parse(shown).objection()).isPresent();
     }
