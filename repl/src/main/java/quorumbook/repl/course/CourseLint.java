@@ -39,6 +39,7 @@ final class CourseLint {
         }
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path of the plain build.
     private void error(Path file, int line, String template, Object... arguments) {
         errors.add(file + ":" + line + ": " + template.formatted(arguments));
     }

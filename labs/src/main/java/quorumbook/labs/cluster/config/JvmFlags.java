@@ -59,11 +59,9 @@ public final class JvmFlags {
         return software == Software.ZOOKEEPER ? "org.apache.zookeeper.server.quorum.QuorumPeerMain" : "kafka.Kafka";
     }
 
-    /** ZooKeeper's heap grows only when it has to, which takes values of about 1 MB: it keeps its last 500 writes. */
     private static List<String> sizes(Software software) {
         return software == Software.ZOOKEEPER
-                ? List.of(
-                        "-Xms16m", "-Xmx512m", "-Xss256k", "-XX:MaxMetaspaceSize=64m", "-XX:ReservedCodeCacheSize=16m")
+                ? List.of("-Xms16m", "-Xmx64m", "-Xss256k", "-XX:MaxMetaspaceSize=64m", "-XX:ReservedCodeCacheSize=16m")
                 : List.of(
                         "-Xms40m",
                         "-Xmn8m",

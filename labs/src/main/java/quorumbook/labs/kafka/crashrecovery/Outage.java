@@ -13,8 +13,6 @@ enum Outage {
 
     private final String phase;
     private final int records;
-
-    @SuppressWarnings("ImmutableEnumChecker")
     private final List<NodeId> brokers;
 
     Outage(String phase, int records, List<Integer> brokers) {

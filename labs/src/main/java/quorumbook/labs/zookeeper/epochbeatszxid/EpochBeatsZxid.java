@@ -183,7 +183,7 @@ public final class EpochBeatsZxid extends Exercise {
         boolean survived = evidence.tree()
                 .find(path)
                 .map(znode -> Zxid.of(znode.czxid()).epoch())
-                .equals(Optional.of(1L));
+                .equals(Optional.of(1));
         return SURVIVES.answer(evidence, deadline(evidence))
                 .compare(
                         survived,

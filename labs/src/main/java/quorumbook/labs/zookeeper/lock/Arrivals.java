@@ -2,10 +2,12 @@ package quorumbook.labs.zookeeper.lock;
 
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import quorumbook.labs.Patience;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
@@ -46,18 +48,18 @@ record Arrivals(Trial trial, String lock, LockQueue queue, Contenders copies, Qu
 
     /** Its create never arrives, and another znode appears meanwhile, which it must not take for its own. Returns that znode. */
     Optional<String> joinWithLostRequest(Contender copy) throws Exception {
-        AtomicReference<Optional<String>> other = new AtomicReference<>(Optional.empty());
+        AtomicReference<@Nullable String> other = new AtomicReference<>();
         copy.worker()
                 .beforeReply(
                         RequestKind.CREATE,
                         lock,
-                        () -> other.set(other.get().or(() -> Optional.of(copies.addPlaceholder()))));
+                        () -> other.set(Objects.requireNonNullElseGet(other.get(), copies::addPlaceholder)));
         AtomicBoolean joined = new AtomicBoolean();
         trial.during(
                 new Fault.LostRequest(copy.worker().link(), RequestKind.CREATE, lock),
                 () -> joined.set(joins(copy, LockNotes.NO_ZNODE_AFTER_LOST_REQUEST)));
         trial.continueIf(joined.get());
-        return other.get();
+        return Optional.ofNullable(other.get());
     }
 
     /** Its create is applied and the reply is lost. Another znode follows, so the last in the queue is not its own. */

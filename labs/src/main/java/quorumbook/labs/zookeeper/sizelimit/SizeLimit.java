@@ -6,6 +6,8 @@ import static quorumbook.labs.kit.Verdicts.require;
 import java.util.List;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
@@ -29,6 +31,8 @@ public final class SizeLimit extends Exercise {
 
     public SizeLimit() {
         super(named("zookeeper/size-limit")
+                // A server keeps its last 500 writes in memory, which needs the larger heap.
+                .on(Ensemble.standalone().with(ServerSettings.DEFAULT.atFullSpeed()))
                 .given(draw -> draw.word("blob", "/blob-").word("doc", "/doc-"))
                 .asks(TOO_LARGE, LARGEST_VALUE)
                 .znode("$blob", "")
