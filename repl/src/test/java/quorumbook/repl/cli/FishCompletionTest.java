@@ -27,7 +27,7 @@ class FishCompletionTest {
                 .contains("'__fish_seen_subcommand_from export' -a 'gradescope github-classroom ci'\n")
                 .contains("'__fish_seen_subcommand_from completion' -a 'bash zsh fish'\n")
                 .contains("'__fish_seen_subcommand_from grade' -l sandbox -x -a 'container none'")
-                .containsPattern("'__fish_seen_subcommand_from check' -a 'zookeeper/tree [^']*kafka/acks'");
+                .containsPattern("'__fish_seen_subcommand_from check' -a 'zookeeper/tree [^']*kafka/acks[ ']");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package quorumbook.labs.cluster.config;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import java.io.IOException;
@@ -7,7 +10,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.management.JMException;
-import javax.management.JMRuntimeException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -28,20 +30,13 @@ public final class MetricsAgent {
 
     /** Called by the JVM. */
     public static void premain(String patterns) {
-        Thread thread = new Thread(() -> run(Path.of(System.getProperty(FOLDER_PROPERTY, ".")), patterns), "metrics");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private static void run(Path folder, String patterns) {
-        try {
-            while (true) {
-                publish(folder, patterns);
-                Thread.sleep(INTERVAL_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Path folder = Path.of(System.getProperty(FOLDER_PROPERTY, "."));
+        Future<?> unused = Executors.newSingleThreadScheduledExecutor(work -> {
+                    Thread thread = new Thread(work, "metrics");
+                    thread.setDaemon(true);
+                    return thread;
+                })
+                .scheduleWithFixedDelay(() -> publish(folder, patterns), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     static void publish(Path folder, String patterns) {
@@ -58,7 +53,7 @@ public final class MetricsAgent {
                 }
             }
             Files.move(Files.writeString(folder.resolve(FILE + ".new"), lines), folder.resolve(FILE), ATOMIC_MOVE);
-        } catch (IOException | JMException | JMRuntimeException e) {
+        } catch (IOException | JMException | RuntimeException e) {
             // An MBean was unregistered meanwhile, or Windows has the file open for a reader. The next round tries
             // again.
         }
