@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import quorumbook.repl.grading.intake.Learners;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,6 +154,8 @@ final class GradeCli implements Callable<Integer> {
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         try (Store store = Store.open(out);
                 Program program = Program.begin(folders, runtime.choice())) {
+            Learners learners = Learners.in(out).with(intakes.learners());
+            store.keep(Learners.FILE, learners.json());
             List<String> remarks = new ArrayList<>(intakes.allRemarks());
             remarks.addAll(store.remarks());
             warn(remarks, screen);

@@ -22,12 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param exercises by their id, in the order in which they were asked for; what was not handed in is absent
  * @param remarks sentences for the teacher: what the folder was called, what was not taken and why
  */
-public record Intake(String learner, Map<String, Handed> exercises, List<String> remarks) {
+public record Intake(String learner, Identity identity, Map<String, Handed> exercises, List<String> remarks) {
     private static final Pattern OTHER_ARCHIVE = Pattern.compile("(?is).*\\.(rar|7z|tar|gz|tgz|bz2|xz|zst|jar|war)");
 
     public Intake {
         exercises = Collections.unmodifiableMap(new LinkedHashMap<>(exercises));
         remarks = List.copyOf(remarks);
+    }
+
+    public Intake(String learner, Map<String, Handed> exercises, List<String> remarks) {
+        this(learner, Identity.named(learner), exercises, remarks);
     }
 
     /**
@@ -45,7 +49,7 @@ public record Intake(String learner, Map<String, Handed> exercises, List<String>
         if (!learner.equals(name)) {
             remarks.add("Handed in as '" + Names.shown(name) + "', called " + learner + " here.");
         }
-        return new Intake(learner, opened(submission, exercises, known, remarks), remarks);
+        return new Intake(learner, Identity.named(name), opened(submission, exercises, known, remarks), remarks);
     }
 
     private static Map<String, Handed> opened(
@@ -79,7 +83,7 @@ public record Intake(String learner, Map<String, Handed> exercises, List<String>
     Intake called(String other, String why) {
         List<String> more = new ArrayList<>(remarks);
         more.add(why);
-        return new Intake(other, exercises, more);
+        return new Intake(other, identity, exercises, more);
     }
 
     /** What {@code /submit} writes has no learner's name: that is on the folder around it. */

@@ -1,0 +1,31 @@
+package quorumbook.repl.grading.intake;
+
+/**
+ * Who a learner is, as far as their submission says. What is not known is empty. All of it is untrusted text, with control characters
+ * replaced.
+ *
+ * @param name as the learner's folder or the site gives it; Canvas gives only "lastfirst" in lower case
+ * @param id Canvas: the user id. Moodle: the participant number, which differs between assignments. Gradescope: the student id.
+ * @param login Blackboard: the user name. Gradescope: the email address.
+ */
+public record Identity(String name, Site site, String id, String login) {
+    /** Where the submission was downloaded from. */
+    public enum Site {
+        NONE,
+        MOODLE,
+        CANVAS,
+        BLACKBOARD,
+        GRADESCOPE
+    }
+
+    public Identity {
+        name = Names.shown(name);
+        id = Names.shown(id);
+        login = Names.shown(login);
+    }
+
+    /** A learner who is known only by the name of their folder or archive. */
+    public static Identity named(String name) {
+        return new Identity(name, Site.NONE, "", "");
+    }
+}

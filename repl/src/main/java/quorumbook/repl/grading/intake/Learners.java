@@ -1,0 +1,54 @@
+package quorumbook.repl.grading.intake;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The identities of the learners in a grades folder, by key. A folder of the first release has no such file, and its learners are
+ * known by their keys.
+ */
+public record Learners(Map<String, Identity> learners) {
+    public static final String FILE = "learners.json";
+    public static final Learners NONE = new Learners(Map.of());
+
+    private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+
+    public Learners {
+        learners = Collections.unmodifiableMap(new TreeMap<>(learners));
+    }
+
+    /** @throws IllegalArgumentException if the file is there and cannot be read; the message says what to do */
+    public static Learners in(Path out) {
+        Path file = out.resolve(FILE);
+        try {
+            return Files.exists(file) ? JSON.readValue(Files.readAllBytes(file), Learners.class) : NONE;
+        } catch (IOException | JacksonException e) {
+            throw new IllegalArgumentException(
+                    "Cannot read %s. Restore it from a backup, or delete it: verdicts stay, and names are read again from the submissions.".formatted(file), e);
+        }
+    }
+
+    public Identity identity(String key) {
+        return learners.getOrDefault(key, Identity.named(key));
+    }
+
+    /** These, with what the submissions say now. */
+    public Learners with(List<Intake> intakes) {
+        Map<String, Identity> all = new TreeMap<>(learners);
+        intakes.forEach(intake -> all.put(intake.learner(), intake.identity()));
+        return new Learners(all);
+    }
+
+    public String json() {
+        return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
+    }
+}
