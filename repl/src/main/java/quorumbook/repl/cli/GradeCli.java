@@ -1,6 +1,5 @@
 package quorumbook.repl.cli;
 
-import quorumbook.repl.grading.intake.Learners;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +24,10 @@ import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -78,11 +78,17 @@ final class GradeCli implements Callable<Integer> {
     private static final int UNKNOWN = 2;
     private static final int STOPPED = 130;
 
-    @Parameters(arity = "1..*", paramLabel = "SUBMISSIONS", description = "Submissions, or folders of them.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "SUBMISSIONS",
+            description = "Submissions, folders of them, or the download of a course site.")
     private List<Path> submissions = new ArrayList<>();
 
     @Option(names = "--one", description = "Each of SUBMISSIONS is one learner's, also where it looks like a class.")
     private boolean oneEach;
+
+    @Option(names = "--dry-run", description = "Show who and what was found. Starts no server and writes nothing.")
+    private boolean dryRun;
 
     @Option(
             names = "--exercise",
@@ -152,6 +158,10 @@ final class GradeCli implements Callable<Integer> {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
         }
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
+        if (dryRun) {
+            screen.show(DryRun.page(intakes));
+            return exitCode(intakes, 0);
+        }
         try (Store store = Store.open(out);
                 Program program = Program.begin(folders, runtime.choice())) {
             Learners learners = Learners.in(out).with(intakes.learners());
@@ -169,9 +179,16 @@ final class GradeCli implements Callable<Integer> {
             Remarks kept = Remarks.keep(out, store, remarks, before, intakes.learners());
             Optional<Judged> all = judged(roll, program, book, store, results, screen);
             return all.isPresent()
-                    ? finish(all.get(), new GradeOutputs(out, store, book, written, points), kept, screen)
+                    ? exitCode(
+                            intakes,
+                            finish(all.get(), new GradeOutputs(out, store, book, written, points), kept, screen))
                     : STOPPED;
         }
+    }
+
+    /** Something unreadable needs a person even where an earlier verdict still counts. */
+    private static int exitCode(Intakes intakes, int otherwise) {
+        return intakes.learners().stream().anyMatch(Intake::needsAPerson) ? UNKNOWN : otherwise;
     }
 
     /** A course is compiled and run without a sandbox, so no learner may be able to put a file into it. */
@@ -286,7 +303,7 @@ final class GradeCli implements Callable<Integer> {
     }
 
     /** Where the pages tell of something else than what is handed in by now. */
-    private void compareWithNow(Marks marks, Book book, Page.Writing page) {
+    private void compareWithNow(Marks marks, Book book, Page.Writing page) throws IOException {
         try {
             List<Intake> now = found(marks.exercises(), book).learners();
             marks.left(now).ifPresent(remark -> page.line(Span.plain(remark)));
@@ -296,15 +313,15 @@ final class GradeCli implements Callable<Integer> {
         }
     }
 
-    private Intakes found(List<String> wanted, Book book) {
+    private Intakes found(List<String> wanted, Book book) throws IOException {
         List<String> known = Exercises.ids(Exercises.all(book));
-        Predicate<String> earlier = learner -> Store.knows(out, learner);
+        Earlier earlier = new Earlier(Store.learners(out), Learners.in(out));
         return oneEach
                 ? Intakes.ofOneEach(submissions, wanted, known, earlier)
                 : Intakes.of(submissions, wanted, known, earlier);
     }
 
-    private Intakes intakes(List<LessonId> wanted, Book book) {
+    private Intakes intakes(List<LessonId> wanted, Book book) throws IOException {
         Path results = out.toAbsolutePath().normalize();
         if (submissions.stream()
                 .anyMatch(each -> each.toAbsolutePath().normalize().equals(results))) {

@@ -19,10 +19,15 @@ import java.util.List;
  * @param root the submission's folder: a real path
  */
 record DiskItem(Path root, Path path, Kind kind) implements Item {
-    /** The folder of a submission. */
-    static DiskItem folder(Path folder) throws IOException {
-        Path real = folder.toRealPath();
+    /** What the teacher named; a link is followed, since it is theirs. */
+    static DiskItem given(Path path) throws IOException {
+        Path real = path.toRealPath();
         return new DiskItem(real, real, kind(real));
+    }
+
+    /** The same as a submission of its own, out of which nothing may lead. */
+    DiskItem byItself() {
+        return new DiskItem(path, path, kind);
     }
 
     private static Kind kind(Path path) throws IOException {
@@ -44,7 +49,8 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
 
     @Override
     public String shown() {
-        return Names.shown(root.relativize(path).toString().replace('\\', '/'));
+        return Names.shown(
+                root.equals(path) ? name() : root.relativize(path).toString().replace('\\', '/'));
     }
 
     @Override

@@ -51,10 +51,14 @@ interface Item {
 
     /** Whether a person looking into the folder would see it. */
     default boolean isVisible() {
-        return !name().startsWith(".")
-                && !name().equals("__MACOSX")
-                && !name().equalsIgnoreCase("Thumbs.db")
-                && !name().equalsIgnoreCase("desktop.ini");
+        return isVisible(name());
+    }
+
+    static boolean isVisible(String name) {
+        return !name.startsWith(".")
+                && !name.equals("__MACOSX")
+                && !name.equalsIgnoreCase("Thumbs.db")
+                && !name.equalsIgnoreCase("desktop.ini");
     }
 
     /** A size as people write it. */

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,7 +19,9 @@ public record Learners(Map<String, Identity> learners) {
     public static final String FILE = "learners.json";
     public static final Learners NONE = new Learners(Map.of());
 
-    private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
 
     public Learners {
         learners = Collections.unmodifiableMap(new TreeMap<>(learners));
@@ -33,7 +34,9 @@ public record Learners(Map<String, Identity> learners) {
             return Files.exists(file) ? JSON.readValue(Files.readAllBytes(file), Learners.class) : NONE;
         } catch (IOException | JacksonException e) {
             throw new IllegalArgumentException(
-                    "Cannot read %s. Restore it from a backup, or delete it: verdicts stay, and names are read again from the submissions.".formatted(file), e);
+                    "Cannot read %s. Restore it from a backup, or delete it: verdicts stay, and names are read again from the submissions."
+                            .formatted(file),
+                    e);
         }
     }
 

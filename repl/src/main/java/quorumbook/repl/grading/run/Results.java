@@ -63,7 +63,9 @@ public final class Results {
 
     /** There is no text to judge: nothing was handed in, or what was is not to be taken, or cannot be read here. */
     AttemptResult unjudged(String learner, LessonId exercise, long seed, Optional<Handed> handed) {
-        Blame blame = handed.filter(Handed.Unread.class::isInstance).isPresent() ? Blame.INFRASTRUCTURE : Blame.LEARNER;
+        // Only an empty place is charged. What cannot be read may be a right answer, so its points stay open.
+        Blame blame = handed.map(each -> each instanceof Handed.Unread ? Blame.INFRASTRUCTURE : Blame.NOBODY)
+                .orElse(Blame.LEARNER);
         String why = handed.map(each ->
                         each instanceof Handed.Unopened ? NOTHING + " that can be opened: " + each.why() : each.why())
                 .orElse(NOTHING);

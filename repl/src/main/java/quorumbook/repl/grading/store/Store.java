@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -70,9 +71,16 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Whether attempts of that learner are kept in the folder, which another run may hold, or which may not be there yet. */
-    public static boolean knows(Path out, String learner) {
-        return Files.isDirectory(receipts(out).resolve(FileName.of(learner)));
+    /** The keys of the learners who have receipts in that folder. */
+    public static Set<String> learners(Path out) throws IOException {
+        if (!Files.isDirectory(receipts(out))) {
+            return Set.of();
+        }
+        try (Stream<Path> folders = Files.list(receipts(out))) {
+            return folders.filter(Files::isDirectory)
+                    .flatMap(folder -> FileName.words(String.valueOf(folder.getFileName())).stream())
+                    .collect(Collectors.toSet());
+        }
     }
 
     static Path receipts(Path out) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.grading.format.Case;
+import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intakes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -79,7 +80,8 @@ class ClassroomStepTest {
 
         String given = grader.calls().get(0).split(" ")[1];
         Collection<String> tree = List.of("zookeeper/tree");
-        assertThat(Intakes.of(List.of(Path.of(given)), tree, tree, any -> false).learners())
+        assertThat(Intakes.of(List.of(Path.of(given)), tree, tree, Earlier.NOBODY)
+                        .learners())
                 .singleElement()
                 .satisfies(each -> assertThat(each.exercises().get("zookeeper/tree"))
                         .asString()

@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +73,7 @@ class IntakeTest {
         write("zookeeper/tree.java", "2");
 
         assertThat(refusal(opened(folder, BOTH), TREE))
-                .isEqualTo("There is more than one: zookeeper/tree.java and zookeeper/tree.jsh. Hand in one of them.");
+                .startsWith("There is more than one zookeeper/tree: zookeeper/tree.java, zookeeper/tree.jsh.");
     }
 
     @Test
@@ -123,7 +126,8 @@ class IntakeTest {
         write("submission/zookeeper/tree.jsh", "other");
         assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
         assertThat(opened(folder, BOTH).remarks())
-                .containsExactly("There are two of zookeeper/tree. The one in the folder submission is not taken.");
+                .containsExactly(
+                        "For zookeeper/tree, zookeeper/tree.jsh is taken, and not submission/zookeeper/tree.jsh.");
     }
 
     @Test
@@ -135,14 +139,11 @@ class IntakeTest {
     }
 
     @Test
-    void saysThatAZipBesideATrackIsNotOpened() throws IOException {
+    void opensAZipBesideATrack() throws IOException {
         write("zookeeper/tree.jsh", "1");
         Zips.zip().with("kafka/acks.jsh", "2").at(folder.resolve("submission.zip"));
 
-        assertThat(opened(folder, BOTH).remarks())
-                .containsExactly(
-                        "submission.zip is not looked into, since a track lies beside it.",
-                        "kafka/acks.jsh in submission.zip is not taken for kafka/acks.");
+        assertThat(text(opened(folder, BOTH), ACKS)).isEqualTo("2");
     }
 
     @Test
@@ -153,20 +154,92 @@ class IntakeTest {
     }
 
     @Test
-    void saysWhatLiesNearWhereTheFileShouldBe() throws IOException {
-        write("zookeeper/tree.jsh.txt", "1");
-        write("acks (1).jsh", "1");
-        write("zookeeper/trees-of-mine.jsh", "1");
+    void namesTheVersionThatIsNotTaken() throws IOException {
+        write("zookeeper/tree.jsh", "wrong");
+        write("zookeeper/tree (1).jsh", "right");
 
         Intake intake = opened(folder, BOTH);
 
-        String tree = "There is no zookeeper/tree.jsh; there is zookeeper/tree.jsh.txt, which is not taken for it. "
-                + "Give it that name and place if it is meant.";
-        String acks = "There is no kafka/acks.jsh; there is acks (1).jsh, which is not taken for it. "
-                + "Give it that name and place if it is meant.";
-        assertThat(intake.exercises()).containsEntry(TREE, new Handed.Unopened(tree));
-        assertThat(intake.exercises()).containsEntry(ACKS, new Handed.Unopened(acks));
-        assertThat(intake.remarks()).containsExactly(tree, acks);
+        assertThat(text(intake, TREE)).isEqualTo("wrong");
+        assertThat(intake.remarks())
+                .containsExactly("For zookeeper/tree, zookeeper/tree.jsh is taken, and not zookeeper/tree (1).jsh.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tree.jsh",
+                "zookeeper/tree-2.jsh",
+                "ana_tree.jsh",
+                "tree_ana.jsh",
+                "tree (1).jsh",
+                "tree.jsh.txt",
+                "tree.txt",
+                "week2/tree.jsh",
+                "src/main/java/edu/example/hw1/Tree.java"
+            })
+    void takesTheOnlyCandidateAndSaysSo(String path) throws IOException {
+        write(path, "1");
+        write("target/Tree.java", "generated");
+
+        Intake intake = opened(folder, BOTH);
+
+        assertThat(text(intake, TREE)).isEqualTo("1");
+        assertThat(intake.remarks()).containsExactly(path + " is graded as zookeeper/tree.");
+    }
+
+    @Test
+    void notesAndHelperClassesAreNoAnswers() throws IOException {
+        write("kafka/acks.jsh", "1");
+        write("notes on tree.txt", "");
+        write("TreeHelper.java", "");
+
+        assertThat(opened(folder, BOTH).exercises()).containsOnlyKeys(ACKS);
+    }
+
+    @Test
+    void aFileOfAnyNameAnswersTheOnlyExerciseThatIsGraded() throws IOException {
+        write("homework.jsh", "1");
+
+        assertThat(text(opened(folder, List.of(TREE)), TREE)).isEqualTo("1");
+        assertThat(opened(folder, BOTH).exercises())
+                .containsOnlyKeys(TREE, ACKS)
+                .allSatisfy((id, handed) ->
+                        assertThat(handed.why()).startsWith("No exercise has the name of homework.jsh"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tree.docx", "submission.7z", "submission.tar.gz", "onlinetext.html"})
+    void whatCannotBeReadIsNotTakenForNothing(String path) throws IOException {
+        write(path, "not readable");
+
+        Intake intake = opened(folder, List.of(TREE));
+
+        assertThat(intake.needsAPerson()).isTrue();
+        assertThat(intake.remarks()).singleElement().asString().contains(path);
+    }
+
+    @Test
+    void opensATarGzAndInflatesNoBomb() throws IOException {
+        assertThat(text(opened(tarGz("./submission/zookeeper/tree.jsh", 3), BOTH), TREE))
+                .isEqualTo("xxx");
+        assertThat(refusal(opened(tarGz("zookeeper/tree.jsh", 300_000), BOTH), TREE))
+                .endsWith("is larger than 256 KiB.");
+        assertThat(refusal(opened(tarGz("zookeeper/tree.jsh", 40 << 20), BOTH), TREE))
+                .isEqualTo("The archive holds more than 32 MiB.");
+    }
+
+    private Path tarGz(String path, int length) throws IOException {
+        Path file = temp.resolve("bob.tar.gz");
+        try (TarArchiveOutputStream tar =
+                new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
+            TarArchiveEntry entry = new TarArchiveEntry(path);
+            entry.setSize(length);
+            tar.putArchiveEntry(entry);
+            tar.write("x".repeat(length).getBytes(StandardCharsets.UTF_8));
+            tar.closeArchiveEntry();
+        }
+        return file;
     }
 
     @Test
@@ -206,27 +279,10 @@ class IntakeTest {
 
         Intake intake = opened(folder, BOTH);
 
-        String why =
-                "There is more than one zookeeper/tree: in submission (1).zip and in submission.zip. Hand in one of "
-                        + "them.";
-        assertThat(intake.exercises()).containsEntry(TREE, new Handed.Unopened(why));
+        String why = refusal(intake, TREE);
+        assertThat(why).contains("submission (1).zip/zookeeper/tree.jsh, submission.zip/zookeeper/tree.jsh");
         assertThat(text(intake, ACKS)).isEqualTo("1");
-        assertThat(intake.remarks()).hasSize(2).contains(why);
-    }
-
-    @Test
-    void whatLiesBesideThePlaceOfTheAnswersIsNamed() throws IOException {
-        Zips.zip().with("zookeeper/tree.jsh", "old").at(folder.resolve("submission.zip"));
-        write("acks.jsh", "1");
-        write("tree.jsh", "new");
-
-        Intake intake = opened(folder, BOTH);
-
-        String acks = "acks.jsh is not taken: the place of an answer is kafka/acks.jsh, in the folder of its track.";
-        assertThat(intake.exercises()).containsEntry(ACKS, new Handed.Unopened(acks));
-        assertThat(text(intake, TREE)).isEqualTo("old");
-        assertThat(intake.remarks())
-                .containsExactlyInAnyOrder(acks, acks.replace("acks", "tree").replace("kafka", "zookeeper"));
+        assertThat(intake.remarks()).containsExactly(why);
     }
 
     @Test
@@ -242,19 +298,7 @@ class IntakeTest {
                 .isInstanceOfSatisfying(
                         Handed.Unopened.class,
                         why -> assertThat(why.why()).startsWith("week2.zip: The zip cannot be read"));
-        assertThat(intake.remarks()).contains("week3.rar is not opened: hand in a folder or a zip.");
-    }
-
-    @Test
-    void anAnswerThatLiesWhereNobodyLooksIsNamed() throws IOException {
-        write("week1/zookeeper/tree.jsh", "1");
-        write("week2/acks.jsh", "2");
-        assertThat(opened(folder, BOTH).remarks()).containsExactly("week2/acks.jsh is not taken for kafka/acks.");
-
-        Files.delete(folder.resolve("week2/acks.jsh"));
-        Zips.zip().with("acks.jsh", "2").at(folder.resolve("week2/all.zip"));
-        assertThat(opened(folder, BOTH).remarks())
-                .containsExactly("acks.jsh in week2/all.zip is not taken for kafka/acks.");
+        assertThat(intake.remarks()).contains("week3.rar: Only zip and tar.gz are opened. Unpack it, and grade again.");
     }
 
     @Test
@@ -285,9 +329,7 @@ class IntakeTest {
 
         assertThat(opened(folder, BOTH).exercises().get(TREE))
                 .isInstanceOfSatisfying(
-                        Handed.Unopened.class,
-                        why -> assertThat(why.why())
-                                .startsWith("There are answers in 31 places in it, such as p0 and p1."));
+                        Handed.Unopened.class, why -> assertThat(why.why()).contains("and 28 more"));
     }
 
     @Test
@@ -315,15 +357,18 @@ class IntakeTest {
 
         assertThat(text(intake, TREE)).isEqualTo("1");
         assertThat(intake.remarks())
-                .containsExactly("submission.zip is not looked into, since the folder submission lies beside it.");
+                .containsExactly(
+                        "For zookeeper/tree, submission/zookeeper/tree.jsh is taken, and not submission.zip/zookeeper/tree.jsh.");
     }
 
     @Test
-    void aDraftDoesNotPassForWhatWasNotHandedIn() throws IOException {
-        write("zookeeper/tree.jsh", "1");
-        write("drafts/kafka/acks.jsh", "draft");
+    void ourOwnFilesInACopyOfTheWorkbookAreNoAnswers() throws IOException {
+        write("quorumbook", "");
+        write("lessons/zookeeper/tree.starter.jsh", "starter");
+        write("labs/src/Tree.java", "ours");
+        write("answers/kafka/acks/wrong/acks-one.jsh", "ours");
 
-        assertThat(opened(folder, List.of(ACKS)).exercises()).isEmpty();
+        assertThat(opened(folder, BOTH).exercises()).isEmpty();
     }
 
     @Test
@@ -349,7 +394,7 @@ class IntakeTest {
                 .containsEntry(
                         TREE,
                         new Handed.Unopened(
-                                "homework.zip is a zip in a zip, which is not opened. Hand in what is in it."));
+                                "all.zip/homework.zip: An archive in an archive is not opened. Hand in what is in it."));
     }
 
     @Test
@@ -357,8 +402,7 @@ class IntakeTest {
         Intake intake = opened(folder, BOTH);
 
         assertThat(intake.exercises()).isEmpty();
-        assertThat(intake.remarks())
-                .containsExactly("Nothing was handed in: there is no folder kafka or zookeeper in it.");
+        assertThat(intake.remarks()).containsExactly("Nothing was handed in: it has no .jsh or .java file.");
     }
 
     @Test
@@ -389,9 +433,13 @@ class IntakeTest {
     @Test
     void isNotItselfALink() throws IOException {
         write("zookeeper/tree.jsh", "1");
-        Path link = Files.createSymbolicLink(temp.resolve("bob"), folder);
+        Files.createSymbolicLink(temp.resolve("bob"), folder);
 
-        assertThat(opened(link, BOTH).exercises().get(TREE))
+        assertThat(Intakes.of(List.of(temp), BOTH, BOTH, Earlier.NOBODY)
+                        .learners()
+                        .get(1)
+                        .exercises()
+                        .get(TREE))
                 .isEqualTo(new Handed.Unread("bob is a link, which is not followed; give what it leads to."));
     }
 
@@ -405,17 +453,6 @@ class IntakeTest {
 
         assertThat(refusal(opened(folder, BOTH), TREE))
                 .isEqualTo("zookeeper/tree.jsh is neither a file nor a folder, where a file should be.");
-    }
-
-    @Test
-    void takesNoFolderForAFile() throws IOException {
-        Files.createDirectories(folder.resolve("zookeeper/tree.jsh"));
-        write("kafka", "a file");
-
-        Intake intake = opened(folder, BOTH);
-
-        assertThat(refusal(intake, TREE)).isEqualTo("zookeeper/tree.jsh is a folder, where a file should be.");
-        assertThat(refusal(intake, ACKS)).isEqualTo("kafka is a file, where a folder should be.");
     }
 
     @Test
@@ -491,7 +528,8 @@ class IntakeTest {
         assertThat(intake.learner()).isEqualTo("carol");
         assertThat(intake.exercises()).containsOnlyKeys(TREE, ACKS);
         assertThat(intake.exercises().values())
-                .containsOnly(new Handed.Unopened("The submission is neither a folder nor a zip."));
+                .containsOnly(new Handed.Unopened(
+                        "The zip cannot be read: it is damaged, or not all of it has arrived. Pack it anew."));
     }
 
     private String refusalOf(byte[] bytes) throws IOException {
@@ -507,7 +545,7 @@ class IntakeTest {
     }
 
     private static String refusal(Intake intake, String exercise) {
-        assertThat(intake.exercises().get(exercise)).isInstanceOf(Handed.Refused.class);
+        assertThat(intake.exercises().get(exercise)).isInstanceOfAny(Handed.Refused.class, Handed.Unopened.class);
         return Objects.requireNonNull(intake.exercises().get(exercise)).why();
     }
 
@@ -517,6 +555,8 @@ class IntakeTest {
     }
 
     private static Intake opened(Path submission, List<String> exercises) {
-        return Intake.of(submission, exercises, BOTH);
+        return Intakes.ofOneEach(List.of(submission), exercises, BOTH, Earlier.NOBODY)
+                .learners()
+                .get(0);
     }
 }

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,7 @@ import quorumbook.repl.grading.store.Store;
 class IntakesTest {
     private static final List<String> EXERCISES = List.of("zookeeper/tree", "kafka/acks");
     /** In the first run into a folder. */
-    private static final Predicate<String> NOBODY = learner -> false;
+    private static final Earlier NOBODY = Earlier.NOBODY;
 
     @TempDir
     private Path temp;
@@ -67,15 +66,16 @@ class IntakesTest {
 
         assertThat(intakes.learners())
                 .extracting(Intake::learner)
-                .containsExactly("alice", "bob", "carol", "dave.rar", "empty", "erin_tree.jsh");
+                .containsExactly("alice", "bob", "carol", "dave", "empty", "erin");
         assertThat(intakes.learners().get(3).exercises().values())
-                .containsOnly(new Handed.Unopened("The submission is neither a folder nor a zip."));
-        assertThat(intakes.learners().get(3).remarks()).contains("The submission is neither a folder nor a zip.");
+                .containsOnly(new Handed.Unopened("Only zip and tar.gz are opened. Unpack it, and grade again."));
+        assertThat(intakes.learners().get(3).remarks())
+                .contains("Only zip and tar.gz are opened. Unpack it, and grade again.");
         assertThat(intakes.remarks())
                 .singleElement()
                 .asString()
                 .startsWith("roster.csv in ")
-                .endsWith(" is no submission, which is a folder or a zip, and is not taken.");
+                .endsWith(" is no submission, and is not taken.");
     }
 
     @Test
@@ -124,7 +124,7 @@ class IntakesTest {
                                 List.of(temp.resolve("monday"), temp.resolve("friday")),
                                 EXERCISES,
                                 EXERCISES,
-                                Set.of("cleo")::contains)
+                                new Earlier(Set.of("cleo"), Learners.NONE))
                         .learners())
                 .as("who was judged before keeps the name")
                 .extracting(Intake::learner)
@@ -167,7 +167,8 @@ class IntakesTest {
         assertThat(intakes.learners()).extracting(Intake::learner).containsExactly("erin");
         assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(Handed.Text.class);
         assertThat(intakes.learners().get(0).remarks())
-                .containsExactly("drafts is not looked into, since a track lies beside it.");
+                .containsExactly(
+                        "For zookeeper/tree, zookeeper/tree.jsh is taken, and not zookeeper/backup.zip/zookeeper/tree.jsh.");
     }
 
     @Test
@@ -186,9 +187,10 @@ class IntakesTest {
                 .learners()
                 .get(0);
         assertThat(ana.exercises().values())
-                .containsExactly(
-                        new Handed.Unopened("There is more than one zookeeper/tree: in the folder beside it and "
-                                + "in ana.zip. Hand in one of them."));
+                .singleElement()
+                .extracting(Handed::why)
+                .asString()
+                .contains("ana/zookeeper/tree.jsh, ana.zip/zookeeper/tree.jsh");
     }
 
     @Test
@@ -218,8 +220,8 @@ class IntakesTest {
 
         assertThat(monday.exercises().values()).hasOnlyElementsOfType(Handed.Unopened.class);
         assertThat(monday.remarks())
-                .anySatisfy(remark -> assertThat(remark).contains("in ana and in ben"))
-                .anySatisfy(remark -> assertThat(remark).contains("two people's"));
+                .anySatisfy(remark -> assertThat(remark).contains("ana/zookeeper/tree.jsh, ben/"))
+                .anySatisfy(remark -> assertThat(remark).contains("different people's"));
     }
 
     @Test
@@ -299,7 +301,7 @@ class IntakesTest {
 
         Files.writeString(group.resolve("ana.zip"), "PK\3\4 and then nothing");
         Files.writeString(group.resolve("ben.rar"), "Rar!");
-        assertThat(learners(group)).containsExactly("ana", "ben.rar", "cleo", "class");
+        assertThat(learners(group)).containsExactly("ana", "ben", "cleo", "class");
     }
 
     @Test
@@ -423,7 +425,8 @@ class IntakesTest {
         assertThat(both).containsExactly("ana@friday", "ana@monday");
 
         Folders.delete(temp.resolve("monday/ana"));
-        Intakes alone = Intakes.of(List.of(classes), EXERCISES, EXERCISES, both::contains);
+        Intakes alone =
+                Intakes.of(List.of(classes), EXERCISES, EXERCISES, new Earlier(Set.copyOf(both), Learners.NONE));
 
         assertThat(alone.learners()).extracting(Intake::learner).containsExactly("ana@friday");
         assertThat(alone.learners().get(0).remarks())
@@ -440,7 +443,7 @@ class IntakesTest {
         assertThat(both).containsExactly("ana@friday-submissions", "ana@monday-submissions");
 
         Folders.delete(temp.resolve("friday/submissions/ana"));
-        assertThat(Intakes.of(List.of(classes), EXERCISES, EXERCISES, both::contains)
+        assertThat(Intakes.of(List.of(classes), EXERCISES, EXERCISES, new Earlier(Set.copyOf(both), Learners.NONE))
                         .learners())
                 .extracting(Intake::learner)
                 .containsExactly("ana@monday-submissions");
@@ -485,7 +488,7 @@ class IntakesTest {
         assertThat(both).doesNotHaveDuplicates().allMatch(each -> each.matches("Li-Wei~[0-9a-f]{4}"));
 
         Folders.delete(group.resolve("Li Wei"));
-        assertThat(Intakes.of(List.of(group), EXERCISES, EXERCISES, both::contains)
+        assertThat(Intakes.of(List.of(group), EXERCISES, EXERCISES, new Earlier(Set.copyOf(both), Learners.NONE))
                         .learners())
                 .extracting(Intake::learner)
                 .containsExactly(both.get(1));

@@ -57,11 +57,13 @@ class ZipIntakeTest {
     @Test
     void theSameNameTwiceIsNotChosenFrom() throws IOException {
         assertThat(handed(Zips.zip().with("zookeeper/tree.jsh", "1").with("zookeeper/tree.jsh", "2")))
-                .isEqualTo(new Handed.Refused(
-                        "There is more than one: zookeeper/tree.jsh and zookeeper/tree.jsh. Hand in one of them."));
+                .isEqualTo(
+                        new Handed.Unopened(
+                                "There is more than one zookeeper/tree: zookeeper/tree.jsh, zookeeper/tree.jsh. Keep one of them; if they are different people's, give the folder around them by itself."));
         assertThat(handed(Zips.zip().with("zookeeper/tree.jsh", "1").with("Zookeeper/TREE.java", "2")))
-                .isEqualTo(new Handed.Refused(
-                        "There is more than one: Zookeeper/TREE.java and zookeeper/tree.jsh. Hand in one of them."));
+                .isEqualTo(
+                        new Handed.Unopened(
+                                "There is more than one zookeeper/tree: Zookeeper/TREE.java, zookeeper/tree.jsh. Keep one of them; if they are different people's, give the folder around them by itself."));
     }
 
     @Test
@@ -69,7 +71,7 @@ class ZipIntakeTest {
         assertThat(handed(Zips.zip().withLink("zookeeper/tree.jsh", "/etc/passwd")))
                 .isEqualTo(new Handed.Refused("zookeeper/tree.jsh is a link, where a file should be."));
         assertThat(handed(Zips.zip().withLink("zookeeper", "/etc")))
-                .isEqualTo(new Handed.Refused("zookeeper is a link, where a folder should be."));
+                .isEqualTo(new Handed.Unopened("zookeeper is a link, where a folder should be."));
         assertThat(handed(Zips.zip().withMode("zookeeper/tree.jsh", 0020666)))
                 .isEqualTo(new Handed.Refused(
                         "zookeeper/tree.jsh is neither a file nor a folder, where a file should be."));
@@ -138,7 +140,7 @@ class ZipIntakeTest {
         }
 
         assertThat(opened(file, EXERCISES).exercises().get(TREE))
-                .isEqualTo(new Handed.Unopened("The zip is larger than 32 MiB."));
+                .isEqualTo(new Handed.Unopened("alice.zip is larger than 32 MiB."));
     }
 
     @Test
@@ -210,6 +212,8 @@ class ZipIntakeTest {
     }
 
     private static Intake opened(Path submission, List<String> exercises) {
-        return Intake.of(submission, exercises, EXERCISES);
+        return Intakes.ofOneEach(List.of(submission), exercises, EXERCISES, Earlier.NOBODY)
+                .learners()
+                .get(0);
     }
 }

@@ -105,7 +105,7 @@ class StoreLedgerTest {
         assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
         assertThat(keepUnjudged(Optional.of(new Handed.Refused("It is a link.")))
                         .verdict())
-                .isEqualTo(Outcome.SKIPPED);
+                .isEqualTo(Outcome.UNKNOWN);
         assertThat(keepUnjudged(Optional.empty())).isEqualTo(judged);
     }
 

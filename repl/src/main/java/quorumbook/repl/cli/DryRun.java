@@ -1,0 +1,50 @@
+package quorumbook.repl.cli;
+
+import java.util.List;
+import java.util.Map;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** What {@code grade --dry-run} shows: who and what was found. */
+final class DryRun {
+    private DryRun() {}
+
+    static Page page(Intakes intakes) {
+        Page.Writing page = Page.writing();
+        intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
+        for (Intake intake : intakes.learners()) {
+            String name = intake.identity().name();
+            page.line(
+                    Span.strong(name),
+                    Span.faint(name.equals(intake.learner()) ? "" : " (" + intake.learner() + ")"),
+                    Span.plain(": " + found(intake)));
+            intake.remarks().forEach(remark -> page.indented(4, Span.faint("    " + remark)));
+        }
+        long answers = intakes.learners().stream()
+                .flatMap(each -> each.exercises().values().stream())
+                .filter(Handed.Text.class::isInstance)
+                .count();
+        return page.gap()
+                .line(Span.plain("Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
+                        .formatted(
+                                intakes.learners().size(),
+                                answers,
+                                intakes.learners().stream()
+                                        .filter(Intake::needsAPerson)
+                                        .count())))
+                .line(Span.faint("Nothing was run or written."))
+                .done();
+    }
+
+    private static String found(Intake intake) {
+        List<String> readable = intake.exercises().entrySet().stream()
+                .filter(each -> each.getValue() instanceof Handed.Text)
+                .map(Map.Entry::getKey)
+                .toList();
+        String answers = readable.isEmpty() ? "no answer" : String.join(", ", readable);
+        return intake.needsAPerson() ? answers + "; something cannot be read" : answers;
+    }
+}

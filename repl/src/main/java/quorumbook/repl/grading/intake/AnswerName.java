@@ -1,0 +1,106 @@
+package quorumbook.repl.grading.intake;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What a file's name says: which exercise it answers, and in what form. */
+record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
+    private static final Pattern NAME =
+            Pattern.compile("(?is)(.*?)(\\.jsh|\\.java)?\\.(jsh|java|txt|rtf|docx?|odt|pages|pdf|html?)");
+
+    enum Form {
+        CODE,
+        /** A word processor's file, a PDF or a web page. It may hold an answer, and only a person can read it. */
+        DOCUMENT,
+        OTHER
+    }
+
+    /**
+     * @param folder the name of the folder around it, which decides between exercises of one name in two tracks
+     * @param known the ids of all exercises
+     */
+    static AnswerName of(String file, String folder, Collection<String> known) {
+        Matcher name = NAME.matcher(file);
+        if (!name.matches()) {
+            return new AnswerName(Form.OTHER, Optional.empty(), false);
+        }
+        List<String> words = words(name.group(1));
+        Optional<String> exercise =
+                longest(known.stream().filter(id -> contains(words, id)).toList(), folder);
+        boolean whole = exercise.filter(id -> squashed(id).equals(String.join("", words)))
+                .isPresent();
+        String ending = name.group(3).toLowerCase(Locale.ROOT);
+        if (ending.equals("txt")) {
+            // "notes on sessions.txt" is no answer, and must not replace the one that was graded last week.
+            return whole || name.group(2) != null
+                    ? new AnswerName(Form.CODE, exercise, false)
+                    : new AnswerName(Form.OTHER, Optional.empty(), false);
+        }
+        boolean code = ending.equals("jsh") || ending.equals("java");
+        return new AnswerName(code ? Form.CODE : Form.DOCUMENT, exercise, code && whole && name.group(2) == null);
+    }
+
+    /** For a file that is all a learner has handed in: {@code ana} for {@code ana_tree.jsh}. */
+    static String owner(String file, Collection<String> known) {
+        Matcher name = NAME.matcher(file);
+        String stem = name.matches() ? name.group(1) : file;
+        String rest = of(file, "", known)
+                .exercise()
+                .map(id -> stem.replaceFirst(
+                                "(?i)(?:^|[\\s_.-]+)" + String.join("[\\s_.-]*", words(nameOf(id))) + "(?:$|[\\s_.-]+)",
+                                " ")
+                        .strip())
+                .orElse(stem);
+        return rest.codePoints().anyMatch(Character::isLetterOrDigit) ? rest : stem;
+    }
+
+    static String trackOf(String exercise) {
+        return exercise.substring(0, exercise.indexOf('/'));
+    }
+
+    private static String nameOf(String exercise) {
+        return exercise.substring(exercise.indexOf('/') + 1);
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{N}]+", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /** Without its hyphens, which the name of a Java class cannot have. */
+    private static String squashed(String exercise) {
+        return String.join("", words(nameOf(exercise)));
+    }
+
+    private static boolean contains(List<String> words, String exercise) {
+        String wanted = squashed(exercise);
+        for (int first = 0; first < words.size(); first++) {
+            StringBuilder joined = new StringBuilder();
+            for (int next = first; next < words.size() && joined.length() < wanted.length(); next++) {
+                joined.append(words.get(next));
+            }
+            if (wanted.contentEquals(joined)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Optional<String> longest(List<String> named, String folder) {
+        int most = named.stream().mapToInt(id -> squashed(id).length()).max().orElse(0);
+        List<String> longest =
+                named.stream().filter(id -> squashed(id).length() == most).toList();
+        List<String> chosen = longest.size() == 1
+                ? longest
+                : longest.stream()
+                        .filter(id -> trackOf(id).equalsIgnoreCase(folder))
+                        .toList();
+        return chosen.size() == 1 ? Optional.of(chosen.get(0)) : Optional.empty();
+    }
+}

@@ -1,0 +1,34 @@
+package quorumbook.repl.grading.intake;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Tells archives by their names. */
+final class Archives {
+    private static final Pattern TAR = Pattern.compile("(?is).*\\.(tar|tar\\.gz|tgz)");
+    private static final Pattern UNSUPPORTED = Pattern.compile("(?is).*\\.(rar|7z|gz|bz2|xz|zst)");
+    private static final Pattern ENDING = Pattern.compile("(?i)(?<=.)(\\.tar)?\\.(zip|tar|tgz|rar|7z|gz|bz2|xz|zst)$");
+
+    private Archives() {}
+
+    static boolean isZip(String name) {
+        return name.toLowerCase(Locale.ROOT).endsWith(".zip");
+    }
+
+    static boolean isTar(String name) {
+        return TAR.matcher(name).matches();
+    }
+
+    /** Of any kind, whether it can be opened or not. */
+    static boolean isArchive(String name) {
+        return isZip(name) || isTar(name) || UNSUPPORTED.matcher(name).matches();
+    }
+
+    static String withoutEnding(String name) {
+        return ENDING.matcher(name).replaceFirst("");
+    }
+
+    static boolean beginsAsZip(byte[] bytes) {
+        return bytes.length > 3 && bytes[0] == 'P' && bytes[1] == 'K';
+    }
+}

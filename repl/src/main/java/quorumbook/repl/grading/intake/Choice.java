@@ -1,0 +1,186 @@
+package quorumbook.repl.grading.intake;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.intake.Inventory.Found;
+
+/** Chooses each exercise's file from an {@link Inventory}, by the rule in docs/grading.md, and says what it assumed. */
+final class Choice {
+    private static final int MOST_NAMED = 3;
+
+    private final Inventory inventory;
+    private final Collection<String> exercises;
+    private final List<String> remarks = new ArrayList<>();
+    private final Map<String, Handed> handed = new LinkedHashMap<>();
+
+    /** From best to worst. */
+    private enum Rank {
+        IN_ITS_TRACK,
+        EXACT_NAME,
+        NEAR_NAME,
+        DOCUMENT
+    }
+
+    Choice(Inventory inventory, Collection<String> exercises) {
+        this.inventory = inventory;
+        this.exercises = exercises;
+        remarks.addAll(inventory.remarks());
+        for (String exercise : exercises) {
+            choose(exercise).ifPresent(each -> handed.put(exercise, each));
+        }
+        Stream.concat(inventory.obstacles().stream(), handed.values().stream())
+                .map(Handed::why)
+                .filter(why -> !why.isEmpty())
+                .distinct()
+                .forEach(remarks::add);
+        if (handed.isEmpty()
+                && inventory.files().stream()
+                        .allMatch(file -> file.name().exercise().isEmpty())) {
+            remarks.add("Nothing was handed in: it has no .jsh or .java file.");
+        } else if (!unnamed().isEmpty()
+                && handed.values().stream().allMatch(Handed.Text.class::isInstance)
+                && !inventory.exercises().isEmpty()) {
+            remarks.add("Not graded, because no exercise has that name: " + names(unnamed()) + ".");
+        }
+    }
+
+    Map<String, Handed> handed() {
+        return handed;
+    }
+
+    List<String> remarks() {
+        return remarks;
+    }
+
+    private Optional<Handed> choose(String exercise) {
+        List<Found> candidates = inventory.files().stream()
+                .filter(file -> file.name().exercise().equals(Optional.of(exercise)))
+                .toList();
+        if (!candidates.isEmpty()) {
+            Rank best = candidates.stream()
+                    .map(file -> rank(file, exercise))
+                    .min(Comparator.naturalOrder())
+                    .orElseThrow();
+            return Optional.of(take(
+                    exercise,
+                    outermost(candidates.stream()
+                            .filter(file -> rank(file, exercise) == best)
+                            .toList()),
+                    candidates));
+        }
+        List<Found> unnamed = unnamed();
+        if (exercises.size() == 1
+                && unnamed.size() == 1
+                && inventory.exercises().isEmpty()) {
+            return Optional.of(take(exercise, unnamed, unnamed));
+        }
+        return inventory.obstacles().stream()
+                .findFirst()
+                .or(() -> unnamed.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Handed.Unopened(
+                                "No exercise has the name of " + names(unnamed) + ". Rename it if it is an answer.")));
+    }
+
+    /** Files that may be answers under another name. Beside answers, a Java class is more likely a helper, and a PDF the task. */
+    private List<Found> unnamed() {
+        boolean hasAnswers = !inventory.exercises().isEmpty();
+        List<Found> all = inventory.files().stream()
+                .filter(file -> file.name().exercise().isEmpty())
+                .filter(file -> !hasAnswers
+                        || file.path()
+                                .get(file.path().size() - 1)
+                                .toLowerCase(Locale.ROOT)
+                                .contains(".jsh"))
+                .toList();
+        List<Found> code = all.stream()
+                .filter(file -> file.name().form() == AnswerName.Form.CODE)
+                .toList();
+        return code.isEmpty() ? all : code;
+    }
+
+    private static Rank rank(Found file, String exercise) {
+        if (file.name().form() == AnswerName.Form.DOCUMENT) {
+            return Rank.DOCUMENT;
+        }
+        if (!file.name().isExact()) {
+            return Rank.NEAR_NAME;
+        }
+        int steps = file.path().size();
+        return steps > 1 && file.path().get(steps - 2).equalsIgnoreCase(AnswerName.trackOf(exercise))
+                ? Rank.IN_ITS_TRACK
+                : Rank.EXACT_NAME;
+    }
+
+    /** Where equally good files part ways, the one that lies right there wins, and then the one in the folder that /submit writes. */
+    private static List<Found> outermost(List<Found> equal) {
+        List<String> first = equal.get(0).path();
+        int shared = 0;
+        while (isShared(equal, first, shared)) {
+            shared++;
+        }
+        int fork = shared;
+        int least = equal.stream().mapToInt(file -> file.path().size()).min().orElseThrow();
+        List<Found> there = equal.stream()
+                .filter(file -> file.path().size() == least && least <= fork + 2 && liesAt(file, fork))
+                .toList();
+        List<Found> submitted = equal.stream()
+                .filter(file -> file.path().get(fork).equalsIgnoreCase("submission"))
+                .toList();
+        return Stream.of(there, submitted, equal)
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean isShared(List<Found> files, List<String> first, int step) {
+        return files.stream()
+                .allMatch(file ->
+                        step < file.path().size() - 1 && file.path().get(step).equals(first.get(step)));
+    }
+
+    private static boolean liesAt(Found file, int fork) {
+        return file.path().size() == fork + 1
+                || file.name()
+                        .exercise()
+                        .map(AnswerName::trackOf)
+                        .filter(file.path().get(fork)::equalsIgnoreCase)
+                        .isPresent();
+    }
+
+    private Handed take(String exercise, List<Found> best, List<Found> all) {
+        Found chosen = best.get(0);
+        if (best.stream().anyMatch(other -> !other.content().equals(chosen.content()))) {
+            return new Handed.Unopened(
+                    "There is more than one %s: %s. Keep one of them; if they are different people's, give the folder around them by itself."
+                            .formatted(exercise, names(best)));
+        }
+        Handed content = chosen.content().orElseThrow();
+        if (content instanceof Handed.Text) {
+            if (rank(chosen, exercise) != Rank.IN_ITS_TRACK) {
+                remarks.add(chosen.shown() + " is graded as " + exercise + ".");
+            }
+            remarks.addAll(chosen.assumptions());
+        }
+        List<Found> others = all.stream()
+                .filter(other -> !other.content().equals(chosen.content()))
+                .toList();
+        if (!others.isEmpty()) {
+            remarks.add("For %s, %s is taken, and not %s.".formatted(exercise, chosen.shown(), names(others)));
+        }
+        return content;
+    }
+
+    private static String names(List<Found> files) {
+        String some = files.stream().limit(MOST_NAMED).map(Found::shown).collect(Collectors.joining(", "));
+        return files.size() > MOST_NAMED ? some + " and " + (files.size() - MOST_NAMED) + " more" : some;
+    }
+}

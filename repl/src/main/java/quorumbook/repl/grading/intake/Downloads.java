@@ -1,0 +1,260 @@
+package quorumbook.repl.grading.intake;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import quorumbook.repl.file.SavedText;
+import quorumbook.repl.grading.intake.Identity.Site;
+
+/** Recognizes the bulk downloads of course sites by the names in them. */
+final class Downloads {
+    /** mod/assign/classes/downloader.php: a folder for each learner and plugin, or that as a prefix of each file. */
+    private static final Pattern MOODLE = Pattern.compile("(?s)(.+)_(\\d+)_assignsubmission_([a-z]+)(?:_(.*))?");
+
+    /** lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. */
+    private static final Pattern CANVAS =
+            Pattern.compile("(?si)([^_]+)(?:_late)?_(\\d+)_(?:(\\d+)_(.+)|((?:text|link)\\.html))");
+
+    private static final Pattern BLACKBOARD =
+            Pattern.compile("(?s)(.+)_attempt_(\\d{4}(?:-\\d\\d){5})(?:_(.+)|\\.txt)");
+    private static final Pattern GRADESCOPE = Pattern.compile("submission_\\d+");
+    private static final String METADATA = "submission_metadata.yml";
+    private static final int LARGEST_METADATA = 16 << 20;
+
+    private final List<Item> entries;
+    private final List<String> remarks = new ArrayList<>();
+
+    /** @param others entries that belong to no learner of the site */
+    record Download(List<Upload> uploads, List<Item> others, List<String> remarks) {}
+
+    private Downloads(List<Item> entries) {
+        this.entries = entries;
+    }
+
+    /** Empty unless most of the entries follow one site's pattern. */
+    static Optional<Download> in(List<Item> entries) {
+        return new Downloads(entries).read();
+    }
+
+    private Optional<Download> read() {
+        if (isMostly(MOODLE)) {
+            return download(MOODLE, moodle());
+        }
+        if (isMostly(BLACKBOARD)) {
+            return download(BLACKBOARD, blackboard());
+        }
+        if (isMostly(GRADESCOPE)) {
+            return entries.stream()
+                    .filter(item -> item.name().equals(METADATA))
+                    .findFirst()
+                    .flatMap(file -> download(GRADESCOPE, gradescope(file)));
+        }
+        // hw_1_2_ana.zip and hw_1_2_ben.zip fit the pattern too, but Canvas never gives two files of a user one id.
+        boolean distinctIds = matching(CANVAS).values().stream()
+                        .map(name -> name.group(2) + "_" + name.group(3) + name.group(5))
+                        .distinct()
+                        .count()
+                == matching(CANVAS).size();
+        return isMostly(CANVAS) && distinctIds ? download(CANVAS, canvas()) : Optional.empty();
+    }
+
+    private boolean isMostly(Pattern pattern) {
+        return !entries.isEmpty() && 2 * matching(pattern).size() >= entries.size();
+    }
+
+    private Map<Item, Matcher> matching(Pattern pattern) {
+        Map<Item, Matcher> names = new LinkedHashMap<>();
+        for (Item entry : entries) {
+            Matcher name = pattern.matcher(entry.name());
+            if (name.matches()) {
+                names.put(entry, name);
+            }
+        }
+        return names;
+    }
+
+    private Optional<Download> download(Pattern pattern, List<Upload> uploads) {
+        return Optional.of(new Download(
+                uploads,
+                entries.stream()
+                        .filter(item -> !pattern.matcher(item.name()).matches()
+                                && !item.name().equals(METADATA))
+                        .toList(),
+                remarks));
+    }
+
+    /** Moodle's number is drawn for each assignment, so the name is the key. Only namesakes need the number. */
+    private List<Upload> moodle() {
+        Map<Item, Matcher> names = matching(MOODLE);
+        Map<String, Set<String>> numbers = names.values().stream()
+                .collect(Collectors.groupingBy(
+                        name -> Names.folded(Names.key(name.group(1))),
+                        TreeMap::new,
+                        Collectors.mapping(name -> name.group(2), Collectors.toSet())));
+        Set<String> said = new HashSet<>();
+        List<Upload> uploads = new ArrayList<>();
+        names.forEach((item, name) -> {
+            boolean shared = numbers.getOrDefault(Names.folded(Names.key(name.group(1))), Set.of())
+                            .size()
+                    > 1;
+            if (shared && said.add(name.group(1))) {
+                remarks.add(
+                        "Several learners are called %s. They are told apart by Moodle's number, which differs in each assignment."
+                                .formatted(Names.shown(name.group(1))));
+            }
+            String own = name.group(4) == null || name.group(4).isEmpty() ? name.group(3) : name.group(4);
+            uploads.add(new Upload(
+                    new Identity(name.group(1), Site.MOODLE, name.group(2), ""),
+                    shared ? name.group(1) + "_" + name.group(2) : name.group(1),
+                    item.name(),
+                    new Renamed(own, item)));
+        });
+        return uploads;
+    }
+
+    private List<Upload> canvas() {
+        List<Upload> uploads = new ArrayList<>();
+        matching(CANVAS)
+                .forEach((item, name) -> uploads.add(new Upload(
+                        new Identity(name.group(1), Site.CANVAS, name.group(2), ""),
+                        name.group(1) + "_" + name.group(2),
+                        item.name(),
+                        new Renamed(name.group(4) == null ? name.group(5) : name.group(4), item))));
+        return uploads;
+    }
+
+    /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, which gives the user's name. */
+    private List<Upload> blackboard() {
+        Map<String, TreeMap<String, List<Item>>> attempts = new TreeMap<>();
+        Map<Item, Matcher> names = matching(BLACKBOARD);
+        names.forEach((item, name) -> attempts.computeIfAbsent(name.group(1), any -> new TreeMap<>())
+                .computeIfAbsent(name.group(2), any -> new ArrayList<>())
+                .add(item));
+        List<Upload> uploads = new ArrayList<>();
+        attempts.forEach((prefix, byTime) -> {
+            List<Item> latest = byTime.lastEntry().getValue();
+            Function<Item, Optional<String>> own = item ->
+                    Optional.ofNullable(Objects.requireNonNull(names.get(item)).group(3));
+            Identity identity = latest.stream()
+                    .filter(item -> own.apply(item).isEmpty())
+                    .flatMap(receipt -> fromReceipt(receipt, prefix).stream())
+                    .findFirst()
+                    .orElseGet(() -> {
+                        String user = withoutTitle(prefix, attempts.keySet());
+                        return new Identity(user, Site.BLACKBOARD, "", user);
+                    });
+            if (byTime.size() > 1) {
+                remarks.add("%s has %d attempts; the last one is graded.".formatted(identity.name(), byTime.size()));
+            }
+            latest.forEach(item -> uploads.add(new Upload(
+                    identity,
+                    identity.login(),
+                    item.name(),
+                    new Renamed(own.apply(item).orElse("receipt"), item))));
+        });
+        return uploads;
+    }
+
+    /** Its first line is "Name: Ana Example (aexample)", with the label in the site's language. */
+    private static Optional<Identity> fromReceipt(Item receipt, String prefix) {
+        try {
+            String first = SavedText.of(receipt.bytes(SubmittedText.LARGEST))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip();
+            Matcher line = Pattern.compile("[^:：]{1,40}[:：]\\s*(.{1,200}) \\(([^()]{1,100})\\)")
+                    .matcher(first);
+            return line.matches() && prefix.endsWith("_" + line.group(2))
+                    ? Optional.of(new Identity(line.group(1), Site.BLACKBOARD, "", line.group(2)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Title and user name may both contain underscores. The title is what all names begin with. */
+    private static String withoutTitle(String prefix, Set<String> all) {
+        int end = prefix.lastIndexOf('_');
+        while (end > 0) {
+            String title = prefix.substring(0, end + 1);
+            if (all.stream().allMatch(other -> other.startsWith(title))) {
+                break;
+            }
+            end = prefix.lastIndexOf('_', end - 1);
+        }
+        return prefix.substring(end + 1);
+    }
+
+    /** A group's submission counts for each of its members. */
+    private List<Upload> gradescope(Item metadata) {
+        Map<?, ?> submissions = Map.of();
+        try {
+            LoadSettings settings = LoadSettings.builder()
+                    .setCodePointLimit(LARGEST_METADATA)
+                    .setMaxAliasesForCollections(100_000)
+                    .build();
+            if (new Load(settings).loadFromString(SavedText.of(metadata.bytes(LARGEST_METADATA)))
+                    instanceof Map<?, ?> read) {
+                submissions = read;
+            }
+        } catch (IOException | YamlEngineException e) {
+            remarks.add(METADATA + " cannot be read, so learners are named after their folders. Download it again.");
+        }
+        List<Upload> uploads = new ArrayList<>();
+        for (Item folder : matching(GRADESCOPE).keySet()) {
+            List<Identity> members = new ArrayList<>();
+            if (submissions.get(folder.name()) instanceof Map<?, ?> submission
+                    && submission.get(":submitters") instanceof List<?> submitters) {
+                for (Object each : submitters) {
+                    if (each instanceof Map<?, ?> member) {
+                        members.add(new Identity(
+                                text(member, ":name"), Site.GRADESCOPE, text(member, ":sid"), text(member, ":email")));
+                    }
+                }
+            }
+            if (members.isEmpty()) {
+                members.add(new Identity(folder.name(), Site.GRADESCOPE, "", ""));
+            }
+            for (Identity member : members) {
+                String key = Stream.of(member.login(), member.id(), member.name())
+                        .filter(each -> !each.isEmpty())
+                        .findFirst()
+                        .orElse(folder.name());
+                uploads.add(new Upload(member, key, members.size() == 1 ? folder.name() : key, folder));
+            }
+        }
+        return uploads;
+    }
+
+    private static String text(Map<?, ?> member, String field) {
+        Object value = member.get(field);
+        return value instanceof String || value instanceof Number ? value.toString() : "";
+    }
+
+    /** Whether the first release could have given that key to this learner, for another upload. */
+    static boolean wasKeyOf(Identity identity, String key) {
+        return switch (identity.site()) {
+            case MOODLE -> key.matches(Pattern.quote(Names.key(identity.name())) + "_\\d+_assignsubmission_file_?");
+            case CANVAS -> key.matches("(?i)[^_]+(_late)?_" + Pattern.quote(identity.id()) + "_\\d+_.+");
+            case BLACKBOARD ->
+                key.matches(".+_" + Pattern.quote(Names.key(identity.login())) + "_attempt_\\d{4}(-\\d\\d){5}_.+");
+            case GRADESCOPE, NONE -> false;
+        };
+    }
+}

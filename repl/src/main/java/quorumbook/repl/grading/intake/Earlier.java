@@ -1,0 +1,69 @@
+package quorumbook.repl.grading.intake;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Who has been graded into the output folder before.
+ *
+ * @param keys of the learners who have receipts
+ */
+public record Earlier(Set<String> keys, Learners learners) {
+    public static final Earlier NOBODY = new Earlier(Set.of(), Learners.NONE);
+
+    public Earlier {
+        keys = Collections.unmodifiableSet(new TreeSet<>(keys));
+    }
+
+    boolean knows(String key) {
+        return keys.contains(key);
+    }
+
+    /**
+     * The key that this learner of a course site already has, or else a new one.
+     *
+     * @param uploads all of one learner
+     */
+    String keyOf(List<Upload> uploads) {
+        Identity identity = uploads.get(0).identity();
+        String fresh = Names.key(uploads.get(0).key());
+        // A Moodle key with the number belongs to one of several namesakes, whom nothing identifies across assignments.
+        boolean isNamesake =
+                identity.site() == Identity.Site.MOODLE && !uploads.get(0).key().equals(identity.name());
+        List<String> sameUpload = uploads.stream()
+                .map(upload -> Names.key(upload.entry().replaceFirst("(?i)\\.zip$", "")))
+                .filter(this::knows)
+                .toList();
+        List<String> samePerson = keys.stream()
+                .filter(key -> !isNamesake && isSame(identity, learners.identity(key)))
+                .toList();
+        List<String> released = keys.stream()
+                .filter(key -> !isNamesake && Downloads.wasKeyOf(identity, key))
+                .toList();
+        if (knows(fresh)) {
+            return fresh;
+        }
+        if (samePerson.size() == 1) {
+            return samePerson.get(0);
+        }
+        if (!sameUpload.isEmpty()) {
+            return sameUpload.get(0);
+        }
+        // Several keys with one Moodle name may be several people. With one user id they are one, and any will do.
+        boolean isSure = released.size() == 1 || (!released.isEmpty() && identity.site() != Identity.Site.MOODLE);
+        return isSure ? released.get(released.size() - 1) : fresh;
+    }
+
+    private static boolean isSame(Identity now, Identity before) {
+        return now.site() == before.site()
+                && switch (now.site()) {
+                    case CANVAS -> now.id().equals(before.id());
+                    case MOODLE -> now.name().equals(before.name());
+                    case BLACKBOARD, GRADESCOPE ->
+                        !now.login().isEmpty() && now.login().equalsIgnoreCase(before.login());
+                    case NONE -> false;
+                };
+    }
+}

@@ -1,0 +1,235 @@
+package quorumbook.repl.grading.intake;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Every file of one submission that may be an answer, wherever it lies, and everything that could not be searched. Files are read
+ * during the walk, so that only one archive is in memory at a time.
+ */
+final class Inventory {
+    static final int DEEPEST = 16;
+    private static final int MOST_FOLDERS = 5_000;
+    private static final int MOST_ARCHIVES = 50;
+    private static final int MOST_FILES = 2_000;
+    private static final int MOST_CHARACTERS = 8 << 20;
+    private static final Set<String> GENERATED = Set.of("target", "node_modules");
+
+    /** In a copy of Quorumbook, these hold starter files, our answers, and classes that are named after the exercises. */
+    private static final Set<String> OF_THE_WORKBOOK = Set.of("lessons", "labs", "repl", "answers", "docs");
+
+    private final Collection<String> known;
+    private final Collection<String> wanted;
+    private final List<Found> files = new ArrayList<>();
+    private final List<Handed> obstacles = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+    private int folders;
+    private int archives;
+    private long characters;
+
+    /**
+     * @param path from the top of the submission; an archive counts as a folder
+     * @param content empty if the file belongs to an exercise that is not being graded
+     * @param assumptions what was assumed to read it
+     */
+    record Found(List<String> path, AnswerName name, Optional<Handed> content, List<String> assumptions) {
+        String shown() {
+            return Inventory.shown(path);
+        }
+    }
+
+    private Inventory(Collection<String> known, Collection<String> wanted) {
+        this.known = known;
+        this.wanted = wanted;
+    }
+
+    /** @param wanted the exercises whose files are read */
+    static Inventory of(List<? extends Item> items, Collection<String> known, Collection<String> wanted) {
+        Inventory inventory = new Inventory(known, wanted);
+        if (items.size() == 1 && items.get(0).kind() == Item.Kind.FOLDER) {
+            inventory.folder(List.of(), items.get(0), false);
+        } else if (items.size() == 1
+                && items.get(0).kind() == Item.Kind.FILE
+                && Archives.isArchive(items.get(0).name())) {
+            inventory.archive(List.of(), items.get(0), false);
+        } else {
+            items.forEach(item -> inventory.add(List.of(item.name()), item, false));
+        }
+        if (inventory.isFull()) {
+            inventory.obstacles.add(new Handed.Unopened(
+                    "Not all of the submission was searched: it holds too many files, folders or archives."));
+        }
+        return inventory;
+    }
+
+    List<Found> files() {
+        return files;
+    }
+
+    /** What could not be searched, and so may hide an answer to any exercise. */
+    List<Handed> obstacles() {
+        return obstacles;
+    }
+
+    List<String> remarks() {
+        return remarks;
+    }
+
+    /** The exercises that it has code for. */
+    Set<String> exercises() {
+        return files.stream()
+                .filter(file -> file.name().form() == AnswerName.Form.CODE)
+                .flatMap(file -> file.name().exercise().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isFull() {
+        return folders > MOST_FOLDERS
+                || archives > MOST_ARCHIVES
+                || files.size() > MOST_FILES
+                || characters > MOST_CHARACTERS;
+    }
+
+    private void add(List<String> path, Item item, boolean packed) {
+        if (isFull()) {
+            return;
+        }
+        if (item.kind() == Item.Kind.FOLDER) {
+            folder(path, item, packed);
+        } else if (item.kind() == Item.Kind.FILE && Archives.isArchive(item.name())) {
+            archive(path, item, packed);
+        } else if (item.kind() == Item.Kind.LINK
+                && known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase)) {
+            obstacles.add(new Handed.Unopened(shown(path) + " is a link, where a folder should be."));
+        } else {
+            file(path, item);
+        }
+    }
+
+    private void folder(List<String> path, Item folder, boolean packed) {
+        folders++;
+        try {
+            if (path.size() > DEEPEST) {
+                throw new Refusal("Its folders are nested too deeply.");
+            }
+            List<Item> inside = folder.inside().stream().filter(Item::isVisible).toList();
+            boolean workbook = isWorkbook(inside);
+            inside.stream()
+                    .filter(item ->
+                            !GENERATED.contains(item.name()) && !(workbook && OF_THE_WORKBOOK.contains(item.name())))
+                    .forEach(item -> add(below(path, List.of(item.name())), item, packed));
+        } catch (IOException e) {
+            obstacle(path, e);
+        }
+    }
+
+    static boolean isWorkbook(List<? extends Item> inside) {
+        return inside.stream().anyMatch(item -> item.name().equals("quorumbook") && item.kind() == Item.Kind.FILE)
+                && inside.stream().anyMatch(item -> item.name().equals("lessons"));
+    }
+
+    private void archive(List<String> path, Item item, boolean packed) {
+        archives++;
+        try {
+            if (packed) {
+                throw new Refusal("An archive in an archive is not opened. Hand in what is in it.");
+            } else if (Archives.isTar(item.name())) {
+                tar(path, item.bytes(Zip.LARGEST));
+            } else if (Archives.isZip(item.name())) {
+                try (Zip zip = Zip.open(item.bytes(Zip.LARGEST))) {
+                    if (!zip.odd().isEmpty()) {
+                        remarks.add("%d of the zip's names lead elsewhere and are not taken, such as '%s'."
+                                .formatted(zip.odd().size(), zip.odd().get(0)));
+                    }
+                    folder(path, zip.root(), true);
+                }
+            } else {
+                throw new Refusal("Only zip and tar.gz are opened. Unpack it, and grade again.");
+            }
+        } catch (IOException e) {
+            obstacle(path, e);
+        }
+    }
+
+    /** A tar is a flat list, so what {@link #folder} leaves out is found by a first pass over its names. */
+    private void tar(List<String> path, byte[] bytes) throws Refusal {
+        Set<List<String>> launchers = new HashSet<>();
+        Tar.read(bytes, (inside, item) -> {
+            if (item.name().equals("quorumbook")) {
+                launchers.add(inside.subList(0, inside.size() - 1));
+            }
+        });
+        Tar.read(bytes, (inside, item) -> {
+            boolean leftOut = IntStream.range(0, inside.size())
+                    .anyMatch(step -> !Item.isVisible(inside.get(step))
+                            || GENERATED.contains(inside.get(step))
+                            || (OF_THE_WORKBOOK.contains(inside.get(step))
+                                    && launchers.contains(inside.subList(0, step))));
+            if (!leftOut) {
+                add(below(path, inside), item, true);
+            }
+        });
+    }
+
+    private void file(List<String> path, Item item) {
+        AnswerName name = AnswerName.of(item.name(), path.size() > 1 ? path.get(path.size() - 2) : "", known);
+        if (name.form() == AnswerName.Form.OTHER) {
+            return;
+        }
+        List<String> assumptions = new ArrayList<>();
+        boolean needed = name.exercise().map(wanted::contains).orElse(wanted.size() == 1);
+        files.add(new Found(
+                path,
+                name,
+                needed ? Optional.of(read(shown(path), name, item, assumptions)) : Optional.empty(),
+                assumptions));
+    }
+
+    private Handed read(String shown, AnswerName name, Item item, List<String> assumptions) {
+        if (name.form() == AnswerName.Form.DOCUMENT) {
+            return new Handed.Unopened(shown + " is a document, not plain text. Save the answer in it as a .jsh file.");
+        }
+        if (item.kind() != Item.Kind.FILE) {
+            return new Handed.Refused(shown + " is " + item.kind().words() + ", where a file should be.");
+        }
+        try {
+            String text = SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown);
+            characters += text.length();
+            return Handed.Text.of(text);
+        } catch (Refusal e) {
+            return new Handed.Refused(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            return unread(shown, e);
+        }
+    }
+
+    private void obstacle(List<String> path, IOException e) {
+        String shown = path.isEmpty() ? "The submission" : shown(path);
+        String place = path.isEmpty() ? "" : shown + ": ";
+        obstacles.add(e instanceof Refusal ? new Handed.Unopened(place + e.getMessage()) : unread(shown, e));
+    }
+
+    private static Handed unread(String shown, IOException e) {
+        String why = e instanceof AccessDeniedException
+                ? "permission denied"
+                : e.getClass().getSimpleName() + ": " + Names.shown(String.valueOf(e.getMessage()));
+        return new Handed.Unread(shown + " cannot be read here (" + why + ").");
+    }
+
+    private static List<String> below(List<String> path, List<String> more) {
+        return Stream.concat(path.stream(), more.stream()).toList();
+    }
+
+    private static String shown(List<String> path) {
+        return Names.shown(String.join("/", path));
+    }
+}

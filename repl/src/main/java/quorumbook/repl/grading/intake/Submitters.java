@@ -1,0 +1,290 @@
+package quorumbook.repl.grading.intake;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.file.Sha256;
+
+/** Finds the learners in what {@code grade} was given, and opens each one's submission. */
+final class Submitters {
+    private final Collection<String> exercises;
+    private final Collection<String> known;
+    private final Earlier earlier;
+    private final OneOrMany oneOrMany;
+    private final List<String> remarks = new ArrayList<>();
+
+    /** Sorted, so that a name does not depend on the order in which the submissions were given. */
+    private final Map<Path, Intake> opened = new TreeMap<>();
+
+    /** The only ones in the folders that were given beside others. */
+    private final Set<Path> alone = new HashSet<>();
+
+    /** By site and key, from all downloads: two weeks of one learner are one submission. */
+    private final Map<String, List<Upload>> uploads = new TreeMap<>();
+
+    Submitters(Collection<String> exercises, Collection<String> known, Earlier earlier) {
+        this.exercises = exercises;
+        this.known = known;
+        this.earlier = earlier;
+        this.oneOrMany = new OneOrMany(known);
+    }
+
+    Intakes open(List<Path> submissions, boolean oneEach) {
+        List<DiskItem> given = submissions.stream()
+                .map(Submitters::real)
+                .distinct()
+                .sorted(Comparator.comparing(DiskItem::path))
+                .toList();
+        for (DiskItem each : given) {
+            if (!oneEach && isOutput(each)) {
+                remarks.add(Names.shown(each.name()) + " is what an earlier run wrote, and is not taken.");
+            } else if (oneEach || !openAsClass(each, given.size() > 1)) {
+                open(each.path(), List.of(asSubmission(each)));
+            }
+        }
+        Set<String> taken = new HashSet<>();
+        uploads.forEach((id, own) -> {
+            String key = earlier.keyOf(own);
+            // Two people of today never share the key of one of yesterday.
+            String free = taken.add(key) ? key : Names.key(own.get(0).key());
+            opened.put(
+                    place(Path.of("downloads"), id),
+                    Intake.of(
+                            free,
+                            own.get(0).identity(),
+                            own.stream().map(Upload::item).toList(),
+                            exercises,
+                            known));
+        });
+        return new Intakes(narrowed(new Namesakes(earlier::knows).toldApart(opened, alone)), remarks);
+    }
+
+    /**
+     * An archive that cannot be opened may hold any exercise. Without --exercise that would be the whole course, so it counts only for
+     * those that somebody has handed in.
+     */
+    private List<Intake> narrowed(List<Intake> all) {
+        Set<String> inUse = all.stream()
+                .flatMap(intake -> intake.exercises().entrySet().stream()
+                        .filter(each -> !(each.getValue() instanceof Handed.Unopened)
+                                || Collections.frequency(intake.exercises().values(), each.getValue()) == 1))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        return inUse.isEmpty() || exercises.size() < known.size()
+                ? all
+                : all.stream().map(intake -> intake.only(inUse)).toList();
+    }
+
+    private static DiskItem real(Path submission) {
+        try {
+            return DiskItem.given(submission);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "There is no " + submission
+                            + ". Give a folder of submissions, or a submission: a folder, a git checkout, or a zip.",
+                    e);
+        }
+    }
+
+    /** Returns false if it is one learner's. */
+    private boolean openAsClass(DiskItem given, boolean besideOthers) {
+        try {
+            if (given.kind() == Item.Kind.FOLDER) {
+                if (openAsDownload(given.path(), unwrapped(given))) {
+                    return true;
+                }
+                List<Item> inside = given.inside();
+                if (oneOrMany.isOne(inside)) {
+                    return false;
+                }
+                warnIfSmall(given, inside, openEach(given.path(), inside), besideOthers);
+                return true;
+            }
+            // A zip in memory holds nothing that has to be closed, and its uploads are read after all paths were
+            // searched.
+            List<Item> inside = given.kind() == Item.Kind.FILE && Archives.isZip(given.name())
+                    ? unwrapped(Zip.open(given.bytes(Zip.LARGEST)).root())
+                    : List.of();
+            if (openAsDownload(given.path(), inside)) {
+                return true;
+            }
+            // Among other paths a zip is a learner's own, who must not be able to pose as classmates.
+            if (besideOthers || oneOrMany.isOne(inside) || !oneOrMany.shareAnExercise(visible(inside))) {
+                return false;
+            }
+            remarks.add(Names.shown(given.name()) + " is taken for a class. If it is one learner's, add --one.");
+            openEach(given.path(), inside);
+            return true;
+        } catch (IOException e) {
+            return false; // opened as a submission, it says why it cannot be read
+        }
+    }
+
+    /** What is inside, without the single folders that packing and unpacking put around it. */
+    private static List<Item> unwrapped(Item folder) throws IOException {
+        List<Item> inside = folder.inside();
+        for (int depth = 0; depth < 3 && isWrapper(visible(inside)); depth++) {
+            inside = visible(inside).get(0).inside();
+        }
+        return inside;
+    }
+
+    private static boolean isWrapper(List<Item> visible) {
+        return visible.size() == 1
+                && visible.get(0).kind() == Item.Kind.FOLDER
+                && Downloads.in(visible).isEmpty();
+    }
+
+    private static List<Item> visible(List<Item> items) {
+        return items.stream().filter(Item::isVisible).toList();
+    }
+
+    private boolean openAsDownload(Path place, List<Item> inside) {
+        Optional<Downloads.Download> download = Downloads.in(visible(inside));
+        download.ifPresent(found -> {
+            found.uploads()
+                    .forEach(upload -> uploads.computeIfAbsent(
+                                    upload.identity().site() + " " + upload.key(), any -> new ArrayList<>())
+                            .add(upload));
+            remarks.addAll(found.remarks());
+            openEach(place, found.others());
+        });
+        return download.isPresent();
+    }
+
+    /** A folder, the archive that it was unpacked from, and loose files with that name in theirs, are one learner's. */
+    private List<Path> openEach(Path group, List<Item> inside) {
+        Map<String, List<Item>> byOwner = new LinkedHashMap<>();
+        for (Item child : visible(inside)) {
+            Item item = child instanceof DiskItem onDisk ? asSubmission(onDisk.byItself()) : child;
+            if (isOutput(child)) {
+                remarks.add("%s in %s is what an earlier run wrote, and is not taken."
+                        .formatted(Names.shown(child.name()), Names.shown(group.toString())));
+            } else if (mayBeSubmission(item)) {
+                // Where this machine has no letters for a name, two names may look the same.
+                String owner = owner(item) + (child.name().indexOf('\ufffd') < 0 ? "" : "/" + byOwner.size());
+                byOwner.computeIfAbsent(owner, any -> new ArrayList<>()).add(item);
+            } else {
+                remarks.add("%s in %s is no submission, and is not taken."
+                        .formatted(Names.shown(child.name()), Names.shown(group.toString())));
+            }
+        }
+        List<Path> places = new ArrayList<>();
+        byOwner.values().forEach(items -> {
+            Path place = items.get(0) instanceof DiskItem onDisk
+                    ? onDisk.path()
+                    : place(group, items.get(0).name());
+            open(place, items);
+            places.add(place);
+        });
+        return places;
+    }
+
+    private boolean mayBeSubmission(Item item) {
+        AnswerName name = AnswerName.of(item.name(), "", known);
+        return item.kind() != Item.Kind.FILE
+                || Archives.isArchive(item.name())
+                || name.form() == AnswerName.Form.CODE
+                || name.exercise().isPresent();
+    }
+
+    private String owner(Item item) {
+        if (item.kind() != Item.Kind.FILE) {
+            return item.name();
+        }
+        return Archives.isArchive(item.name())
+                ? Archives.withoutEnding(item.name())
+                : AnswerName.owner(item.name(), known);
+    }
+
+    private void open(Path place, List<Item> items) {
+        String name = owner(items.get(0));
+        Path around = place.getParent();
+        // What /submit writes has no learner's name: that is on the folder around it.
+        if (name.equalsIgnoreCase("submission") && around != null && around.getFileName() != null) {
+            name = around.getFileName().toString();
+        }
+        // The first release kept every ending but .zip.
+        String released = Names.key(String.valueOf(place.getFileName()));
+        String key = earlier.knows(released)
+                        && !earlier.knows(Names.key(name))
+                        && items.get(0).kind() == Item.Kind.FILE
+                ? released
+                : Names.key(name);
+        Intake intake = Intake.of(key, Identity.named(name), items, exercises, known);
+        opened.put(
+                place,
+                key.equals(name)
+                        ? intake
+                        : intake.called(key, "Handed in as '" + Names.shown(name) + "', called " + key + " here."));
+    }
+
+    private void warnIfSmall(DiskItem given, List<Item> inside, List<Path> learners, boolean besideOthers) {
+        List<Item> answering = visible(inside).stream()
+                .filter(item -> oneOrMany.leadsToAnswers(item)
+                        || AnswerName.of(item.name(), "", known).form() == AnswerName.Form.CODE)
+                .limit(2)
+                .toList();
+        if (answering.size() < 2) {
+            String only =
+                    answering.isEmpty() ? "" : Names.shown(answering.get(0).name());
+            remarks.add(
+                    answering.isEmpty()
+                            ? "%s is taken for a class in which nobody has handed in answers. If it is one learner's, add --one."
+                                    .formatted(Names.shown(given.name()))
+                            : "%s is taken for a class in which only %s has handed in answers. If it is one learner's, add --one; if the class is in %s, give that."
+                                    .formatted(Names.shown(given.name()), only, only));
+            if (besideOthers) {
+                alone.addAll(learners);
+            }
+        }
+    }
+
+    /** A zip is opened whatever it is called. */
+    private Item asSubmission(DiskItem item) {
+        if (item.kind() != Item.Kind.FILE
+                || Archives.isArchive(item.name())
+                || AnswerName.of(item.name(), "", known).form() != AnswerName.Form.OTHER
+                || item.name().matches("(?is).*\\.(xlsx|ods|pptx)")) {
+            return item;
+        }
+        try (InputStream in = Files.newInputStream(item.path(), LinkOption.NOFOLLOW_LINKS)) {
+            return Archives.beginsAsZip(in.readNBytes(4)) ? new Renamed(item.name() + ".zip", item) : item;
+        } catch (IOException e) {
+            return new Renamed(item.name() + ".zip", item); // opened as an archive, it says why it cannot be read
+        }
+    }
+
+    /** A path that stands for something that is not on the disk. */
+    private static Path place(Path group, String name) {
+        try {
+            return group.resolve(name.replaceAll("[/\\\\]", "_"));
+        } catch (InvalidPathException e) {
+            return group.resolve(Sha256.of(name));
+        }
+    }
+
+    /** A run that was ended before its first verdict has left no index, and a copy may lack what is hidden. */
+    private static boolean isOutput(Item item) {
+        return item instanceof DiskItem folder
+                && Files.isDirectory(folder.path().resolve("receipts"))
+                && Stream.of("index.jsonl", ".lock")
+                        .anyMatch(file -> Files.isRegularFile(folder.path().resolve(file)));
+    }
+}

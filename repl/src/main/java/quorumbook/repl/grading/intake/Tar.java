@@ -1,0 +1,101 @@
+package quorumbook.repl.grading.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+
+/** Reads a tar or tar.gz in memory, with the limits of a {@link Zip}. Nothing is written to a disk. */
+final class Tar {
+    private Tar() {}
+
+    /** Gets each entry that is no folder. The item can be read only during the call. */
+    @FunctionalInterface
+    interface Visitor {
+        void visit(List<String> path, Item item);
+    }
+
+    /** @throws Refusal if it is damaged or too large; some entries may have been visited by then */
+    static void read(byte[] bytes, Visitor visitor) throws Refusal {
+        try (TarArchiveInputStream tar =
+                new TarArchiveInputStream(new ByteArrayInputStream(inflated(bytes)), UTF_8.name())) {
+            int entries = 0;
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                // A sparse file can claim terabytes, all of which would be read to get past it.
+                if (++entries > Item.MOST_ENTRIES || entry.isSparse()) {
+                    throw new Refusal("The archive holds a sparse file, or more than " + Item.MOST_ENTRIES + " files.");
+                }
+                List<String> path = Stream.of(entry.getName().split("/", Inventory.DEEPEST))
+                        .filter(step -> !step.isEmpty() && !step.equals("."))
+                        .toList();
+                if (!entry.isDirectory() && !path.isEmpty()) {
+                    visitor.visit(
+                            path,
+                            new Entry(
+                                    path.get(path.size() - 1), Names.shown(String.join("/", path)), kind(entry), tar));
+                }
+            }
+            if (entries == 0) {
+                throw damaged();
+            }
+        } catch (Refusal e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            throw damaged();
+        }
+    }
+
+    private static byte[] inflated(byte[] bytes) throws IOException {
+        if (bytes.length < 2 || bytes[0] != 0x1f || bytes[1] != (byte) 0x8b) {
+            return bytes;
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+            byte[] all = in.readNBytes(Zip.LARGEST + 1);
+            if (all.length > Zip.LARGEST) {
+                throw new Refusal("The archive holds more than " + Item.size(Zip.LARGEST) + ".");
+            }
+            return all;
+        }
+    }
+
+    private static Item.Kind kind(TarArchiveEntry entry) {
+        if (entry.isSymbolicLink() || entry.isLink()) {
+            return Item.Kind.LINK;
+        }
+        return entry.getLinkFlag() == TarConstants.LF_NORMAL || entry.getLinkFlag() == TarConstants.LF_OLDNORM
+                ? Item.Kind.FILE
+                : Item.Kind.OTHER;
+    }
+
+    private static Refusal damaged() {
+        return new Refusal("The archive cannot be read: it is damaged or incomplete. Pack it again.");
+    }
+
+    private record Entry(String name, String shown, Item.Kind kind, InputStream content) implements Item {
+        @Override
+        public List<Item> inside() {
+            return List.of();
+        }
+
+        @Override
+        public byte[] bytes(int most) throws Refusal {
+            byte[] bytes;
+            try {
+                bytes = content.readNBytes(most + 1);
+            } catch (IOException e) {
+                throw damaged();
+            }
+            if (bytes.length > most) {
+                throw new Refusal(shown + " is larger than " + Item.size(most) + ".");
+            }
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package quorumbook.repl.grading.intake;
+
+/**
+ * Something in a course site's download, with the learner whom it belongs to.
+ *
+ * @param key the same for this learner in every download of the course
+ * @param entry its name in the download, after which the first release named the learner
+ */
+record Upload(Identity identity, String key, String entry, Item item) {}
