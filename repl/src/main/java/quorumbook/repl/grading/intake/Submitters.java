@@ -55,7 +55,8 @@ final class Submitters {
             if (!oneEach && isOutput(each)) {
                 remarks.add(Names.shown(each.name()) + " is what an earlier run wrote, and is not taken.");
             } else if (oneEach || !openAsClass(each, given.size() > 1)) {
-                open(each.path(), List.of(asSubmission(each)));
+                Item item = asSubmission(each);
+                open(each.path(), owner(item), List.of(item));
             }
         }
         Set<String> taken = new HashSet<>();
@@ -186,13 +187,16 @@ final class Submitters {
             }
         }
         List<Path> places = new ArrayList<>();
-        byOwner.values().forEach(items -> {
-            Path place = items.get(0) instanceof DiskItem onDisk
-                    ? onDisk.path()
-                    : place(group, items.get(0).name());
-            open(place, items);
-            places.add(place);
-        });
+        for (List<Item> items : byOwner.values()) {
+            // Two archives of one name may be two people's. Each keeps its ending, except a zip, as in the first release.
+            boolean apart = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
+            for (List<Item> own : apart ? items.stream().map(List::of).toList() : List.of(items)) {
+                Item first = own.get(0);
+                Path place = first instanceof DiskItem onDisk ? onDisk.path() : place(group, first.name());
+                open(place, apart && !Archives.isZip(first.name()) ? first.name() : owner(first), own);
+                places.add(place);
+            }
+        }
         return places;
     }
 
@@ -213,8 +217,8 @@ final class Submitters {
                 : AnswerName.owner(item.name(), known);
     }
 
-    private void open(Path place, List<Item> items) {
-        String name = owner(items.get(0));
+    private void open(Path place, String owner, List<Item> items) {
+        String name = owner;
         Path around = place.getParent();
         // What /submit writes has no learner's name: that is on the folder around it.
         if (name.equalsIgnoreCase("submission") && around != null && around.getFileName() != null) {

@@ -149,6 +149,14 @@ class DownloadsTest {
     }
 
     @Test
+    void twoArchivesOfOneNameAreTwoLearners() throws IOException {
+        Zips.zip().with("tree.jsh", "1").at(temp.resolve("homework.zip"));
+        Files.writeString(temp.resolve("homework.7z"), "7z");
+
+        assertThat(learners(Earlier.NOBODY, temp)).extracting(Intake::learner).containsExactly("homework.7z", "homework");
+    }
+
+    @Test
     void anUnopenedArchiveLeavesOpenOnlyWhatTheClassHandedIn() throws IOException {
         Files.writeString(temp.resolve("ana_tree.jsh"), "1");
         Files.writeString(temp.resolve("ben.7z"), "7z");
