@@ -36,6 +36,7 @@ final class AnswerCommand implements Command {
         return Reply.done(Page.writing()
                 .line(Span.plain("This is one possible solution. You can type it in, or write your own:"))
                 .verbatim(Tone.CODE, answer.get())
+                .line(Span.faint("Files from /save and /submit note whether you opened /answer."))
                 .done());
     }
 }

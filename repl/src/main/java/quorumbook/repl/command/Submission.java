@@ -20,6 +20,7 @@ import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.LessonDefinitions;
+import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 
@@ -48,7 +49,10 @@ public final class Submission {
 
     private static String text(Desk desk, List<String> inputs) {
         boolean isForOneDraw = desk.hasLab() && desk.lab().isForOneDraw();
-        return "// " + desk.lesson().id() + (isForOneDraw ? DRAW + desk.given().seed() : "") + "\n"
+        AnswerNote note = desk.standing().hasOpenedAnswer(desk.lesson().id().toString())
+                ? AnswerNote.OPENED
+                : AnswerNote.NOT_OPENED;
+        return "// " + desk.lesson().id() + (isForOneDraw ? DRAW + desk.given().seed() : "") + "\n" + note.line()
                 + InputReader.write(lines(inputs, desk.given().values()));
     }
 

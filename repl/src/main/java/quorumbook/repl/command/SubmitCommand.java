@@ -11,6 +11,7 @@ import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.GraderLevel;
+import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -68,13 +69,20 @@ final class SubmitCommand implements Command {
             }
         }
         LessonId open = desk.lesson().id();
-        if (typed(desk).filter(text -> !text.equals(submissions.get(open))).isPresent()) {
+        if (typed(desk)
+                .filter(text -> !isSameWork(text, submissions.getOrDefault(open, "")))
+                .isPresent()) {
             page.line(Span.warning(
                     open + " is written as it passed /check, without what you typed since. /save FILE writes that."));
         }
         LessonId first = submissions.keySet().iterator().next();
         return Reply.done(page.page(whatNext(folder, Submission.check(first, file(folder, first))))
                 .done());
+    }
+
+    /** Reading /answer after passing changes the note in the text, and is no further work. */
+    private static boolean isSameWork(String one, String other) {
+        return AnswerNote.removedFrom(one).equals(AnswerNote.removedFrom(other));
     }
 
     /** The open exercise first. */

@@ -1,14 +1,17 @@
 package quorumbook.repl.desk;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** How far the learner has come: the journal, folded. */
 public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
+    private final Set<String> answersOpened = new HashSet<>();
     private Optional<String> latest = Optional.empty();
 
     /** How far one lesson has come. */
@@ -41,6 +44,11 @@ public final class Standing {
         return Optional.ofNullable(lessons.get(id));
     }
 
+    /** Whether {@code /answer} has ever shown the solution of that lesson. */
+    public boolean hasOpenedAnswer(String id) {
+        return answersOpened.contains(id);
+    }
+
     /** When this happens: an entry of now, with no words. */
     static Journal.Entry entry(String kind, String lesson, String words) {
         return new Journal.Entry(Instant.now(), kind, lesson, words);
@@ -50,6 +58,9 @@ public final class Standing {
         Lesson was = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
         lessons.put(entry.lesson(), after(was, entry));
         latest = Optional.of(entry.lesson());
+        if (entry.kind().equals("answer")) {
+            answersOpened.add(entry.lesson());
+        }
     }
 
     private static Lesson after(Lesson was, Journal.Entry entry) {

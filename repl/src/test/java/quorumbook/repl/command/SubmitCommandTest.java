@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Conversation.Turn;
+import quorumbook.repl.file.AnswerNote;
 
 /** Files of an attempt, none of whose lines has been run: no server is needed for what is written. */
 class SubmitCommandTest extends AtADesk {
@@ -20,8 +21,20 @@ class SubmitCommandTest extends AtADesk {
         assertThat(dialogue.submit("/submit " + handedIn)).isEqualTo(Turn.DONE);
 
         assertThat(handedIn.resolve("zookeeper/tree.jsh"))
-                .hasContent("// zookeeper/tree, answered for draw 1\nzk create /a\n");
+                .hasContent("// zookeeper/tree, answered for draw 1\n// /answer opened: no\nzk create /a\n");
         assertThat(screen.text()).contains("Wrote ", "hand in the folder " + handedIn);
+    }
+
+    @Test
+    void theFileSaysThatTheAnswerWasOpenedAndKeepsItsHeader() throws Exception {
+        type("zk create /a");
+        assertThat(dialogue.submit("/answer")).isEqualTo(Turn.DONE);
+
+        dialogue.submit("/save " + folder.resolve("tree.jsh"));
+
+        String written = Files.readString(folder.resolve("tree.jsh"));
+        assertThat(AnswerNote.in(written)).isEqualTo(AnswerNote.OPENED);
+        assertThat(Submission.draw(desk.lab(), written)).hasValue(1);
     }
 
     @Test
@@ -104,7 +117,8 @@ class SubmitCommandTest extends AtADesk {
 
         assertThat(screen.text()).contains("the older one is now tree.jsh.1.", "the older one is now tree.jsh.2.");
         assertThat(names(place)).containsExactly("tree.jsh", "tree.jsh.1", "tree.jsh.2");
-        assertThat(place.resolve("tree.jsh.1")).hasContent("// zookeeper/tree, answered for draw 1\nzk create /a\n");
+        assertThat(place.resolve("tree.jsh.1"))
+                .hasContent("// zookeeper/tree, answered for draw 1\n// /answer opened: no\nzk create /a\n");
         assertThat(place.resolve("tree.jsh")).content().endsWith("zk create /a\nzk create /b\nzk create /c\n");
     }
 
@@ -149,6 +163,7 @@ class SubmitCommandTest extends AtADesk {
 
         assertThat(folder.resolve("zookeeper/lock.jsh")).hasContent("""
                 // zookeeper/lock
+                // /answer opened: no
                 int two() { return 2; }
                 Object door = new Object();
                 int sum = two();

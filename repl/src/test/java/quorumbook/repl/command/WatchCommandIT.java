@@ -44,7 +44,7 @@ class WatchCommandIT extends AtADesk {
         // What the run before created would be in the way.
         assertThat(screen.text()).doesNotContain("Node already exists");
         assertThat(desk.solutions().of(desk.lesson().id()))
-                .contains("// zookeeper/tree, answered for draw 1\n" + RIGHT);
+                .contains("// zookeeper/tree, answered for draw 1\n// /answer opened: no\n" + RIGHT);
 
         save(file, "int x = ;\n" + RIGHT);
         shows("illegal start of expression");
