@@ -3,8 +3,10 @@ package quorumbook.repl.timeline;
 import static quorumbook.repl.timeline.Markup.escaped;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** The picture of a timeline as SVG: lanes from top to bottom, time from left to right. */
 final class Drawing {
@@ -17,6 +19,9 @@ final class Drawing {
     private static final double PIXELS_PER_MILLI = 0.05;
     private static final int AXIS_EVERY = 78;
     private static final int LETTER = 6;
+    private static final int BOLD_LETTER = 8;
+    private static final int LABEL_ROW = 16;
+    private static final int EDGE = 6;
     private static final Duration LONG = Duration.ofMillis(3_000);
 
     private final Timeline timeline;
@@ -55,13 +60,16 @@ final class Drawing {
     }
 
     private String drawn() {
-        int width = x[x.length - 1] + MARGIN;
+        List<Label> labels = labels();
+        int width = width(labels);
         int height = TOP + ROW * timeline.lanes().size() + BOTTOM;
+        int whole =
+                height + LABEL_ROW * labels.stream().mapToInt(Label::row).max().orElse(0);
         String title = naming.id("picture-title");
         String text = naming.id("picture-text");
         String hatched = naming.id("hatched");
         svg.append("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\""
-                        .formatted(width, height, width, height))
+                        .formatted(width, whole, width, whole))
                 .append(" style=\"--hatched: url(#%s)\" role=\"img\" aria-labelledby=\"%s\" aria-describedby=\"%s\">\n"
                         .formatted(hatched, title, text))
                 .append("<title id=\"%s\">%s as lanes</title>\n".formatted(title, escaped(naming.what())))
@@ -76,7 +84,7 @@ final class Drawing {
         axis(height);
         timeline.troubles().forEach(this::band);
         timeline.stretches().forEach(this::stretch);
-        moments.stream().filter(moment -> !moment.broken().isEmpty()).forEach(moment -> broken(moment, height));
+        labels.forEach(label -> broken(label, height));
         moments.forEach(this::marks);
         return svg.append("</svg>\n").toString();
     }
@@ -165,15 +173,56 @@ final class Drawing {
         };
     }
 
-    private void broken(Moment moment, int height) {
-        int at = at(moment.number());
-        line("broken-line", at, TOP - 4, at, height - BOTTOM);
-        text(
-                "broken-words",
-                at,
-                height - 10,
-                at > x[x.length - 1] / 2 ? "end" : "start",
-                "✗ " + String.join("; ", moment.broken()));
+    /** A broken claim below the lanes, at the moment {@code at}. Its width is an estimate, since the browser chooses the font. */
+    private record Label(int at, int left, int row, String words) {
+        int right() {
+            return left + textWidth(words);
+        }
+    }
+
+    /** Each begins inside the picture, and in the first row in which it covers no other. */
+    private List<Label> labels() {
+        List<Label> labels = new ArrayList<>();
+        for (Moment moment : moments) {
+            for (String claim : moment.broken()) {
+                int at = at(moment.number());
+                String words = "✗ " + claim;
+                int left = Math.max(EDGE, Math.min(at - EDGE, x[x.length - 1] - textWidth(words)));
+                Label label = new Label(at, left, 0, words);
+                while (covers(label, labels)) {
+                    label = new Label(at, left, label.row() + 1, words);
+                }
+                labels.add(label);
+            }
+        }
+        return labels;
+    }
+
+    private static boolean covers(Label label, List<Label> others) {
+        return others.stream()
+                .anyMatch(other ->
+                        other.row() == label.row() && other.left() < label.right() && label.left() < other.right());
+    }
+
+    private static int textWidth(String words) {
+        return words.codePoints()
+                .map(letter -> Character.isIdeographic(letter) ? 2 * BOLD_LETTER : BOLD_LETTER)
+                .sum();
+    }
+
+    /** Wide enough for the moments and for every text, because an SVG clips what lies outside. */
+    private int width(List<Label> labels) {
+        IntStream faults =
+                timeline.troubles().stream().mapToInt(trouble -> at(trouble.from()) + 14 + textWidth(trouble.words()));
+        int texts = IntStream.concat(faults, labels.stream().mapToInt(Label::right))
+                .max()
+                .orElse(0);
+        return Math.max(x[x.length - 1] + MARGIN, texts + EDGE);
+    }
+
+    private void broken(Label label, int height) {
+        line("broken-line", label.at(), TOP - 4, label.at(), height - BOTTOM);
+        text("broken-words", label.left(), height - 10 + LABEL_ROW * label.row(), "start", label.words());
     }
 
     private void marks(Moment moment) {
