@@ -25,14 +25,14 @@ import quorumbook.repl.terminal.PlainScreen;
 /** Writes what a course's own system needs to call the grader. */
 @Command(
         name = "export",
-        description = "Write a folder with which Gradescope, GitHub Classroom or a CI grades submissions.",
+        description = "Write a folder with which Gradescope, Classroom 50 or a CI grades submissions.",
         mixinStandardHelpOptions = true,
         footer = {"", "Exit codes: 0 written, 3 wrong usage or a file is in the way, 4 trouble of the tool itself."})
 final class ExportCli implements Callable<Integer> {
     @Parameters(
             index = "0",
-            paramLabel = "gradescope|github-classroom|ci",
-            description = "For which system.",
+            paramLabel = "SYSTEM",
+            description = "One of ${COMPLETION-CANDIDATES}. GitHub Classroom is retired; classroom50 replaces it.",
             completionCandidates = KitNames.class)
     private String system = "";
 
@@ -73,6 +73,11 @@ final class ExportCli implements Callable<Integer> {
                                 .orElse(
                                         Span.warning(
                                                 "The course was not copied, because learners can change their repository. Put it in a git repository of its own, and set course_repository in course.conf.sh."))));
+        if (kit == Kit.GITHUB_CLASSROOM) {
+            page.line(
+                    Span.warning(
+                            "GitHub Classroom is retired and collects no points. The workflow still runs on GitHub Actions. For a new course, use export classroom50."));
+        }
         page.line(Span.plain("Read " + written.get(written.size() - 1) + " next."));
         PlainScreen.ofStandardStreams().show(page.done());
         return 0;

@@ -32,6 +32,13 @@ public enum Kit {
                     new Part("course.conf.sh", ".github/quorumbook/course.conf.sh"),
                     new Part("unfinished.json", ".github/quorumbook/unfinished.json"),
                     new Part("README.md", ".github/quorumbook/README.md"))),
+    CLASSROOM50(
+            "classroom50",
+            List.of(
+                    new Part("autograder.py", "autograder.py"),
+                    new Part("course_conf.py", "course_conf.py"),
+                    new Part("runtime.json", "runtime.json"),
+                    new Part("README.md", "README.md"))),
     CI(
             "ci",
             List.of(

@@ -10,6 +10,7 @@ public final class Formats {
             new JUnitXml(),
             new Gradescope(),
             new GitHubClassroom(),
+            new Classroom50(),
             new Exercism(),
             new GradebookCsv());
 

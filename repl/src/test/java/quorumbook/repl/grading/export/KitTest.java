@@ -76,7 +76,7 @@ class KitTest {
 
     @Test
     void isFoundByName() {
-        assertThat(Kit.names()).containsExactly("gradescope", "github-classroom", "ci");
+        assertThat(Kit.names()).containsExactly("gradescope", "github-classroom", "classroom50", "ci");
         assertThat(Kit.named("gradescope")).hasValue(Kit.GRADESCOPE);
         assertThat(Kit.named("moodle")).isEmpty();
     }

@@ -10,16 +10,18 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           path: course
           persist-credentials: false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           repository: ${{ vars.QUORUMBOOK_REPOSITORY }}
+          # The job's own token can read no other private repository.
+          token: ${{ secrets.QUORUMBOOK_TOKEN || github.token }}
           path: quorumbook
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: '17'
@@ -28,7 +30,7 @@ jobs:
         run: sh course/quorumbook-ci.sh course/submissions quorumbook grades
       - name: Keep the results
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: grades
           path: grades

@@ -1,4 +1,5 @@
 # GitHub Classroom: grades each push with Quorumbook. See .github/quorumbook/README.md.
+# GitHub Classroom is retired: this still runs, but no points are collected.
 name: Autograding
 on: [push, repository_dispatch]
 
@@ -14,17 +15,19 @@ jobs:
     timeout-minutes: 30
     steps:
       - name: What was handed in
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           path: submission
           persist-credentials: false
       - name: Quorumbook
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           repository: ${{ vars.QUORUMBOOK_REPOSITORY }}
+          # The job's own token can read no other private repository.
+          token: ${{ secrets.QUORUMBOOK_TOKEN || github.token }}
           path: quorumbook
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: '17'

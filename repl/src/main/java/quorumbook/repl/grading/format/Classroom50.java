@@ -1,0 +1,75 @@
+package quorumbook.repl.grading.format;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import quorumbook.repl.file.WholeFile;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Scored;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The scores of Classroom 50's {@code result.json}; the exported {@code autograder.py} adds the fields that name the submission. Scores
+ * must be integers there, so they are hundredths of a point. That format cannot leave points open: such a learner has {@code
+ * LEARNER/open.json} instead of {@code LEARNER/result.json}.
+ */
+final class Classroom50 implements Format {
+    private static final int LONGEST_NAME = 200;
+
+    @Override
+    public String name() {
+        return "classroom50";
+    }
+
+    @Override
+    public List<Path> write(Path folder, List<Scored> results) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Map.Entry<String, List<Scored>> each : Ordered.byLearner(results).entrySet()) {
+            Path own = folder.resolve(FileName.of(each.getKey()));
+            List<Scored> open =
+                    each.getValue().stream().filter(Scored::isForAPerson).toList();
+            files.add(
+                    open.isEmpty()
+                            ? WholeFile.write(own.resolve("result.json"), JsonText.write(result(each.getValue())))
+                            : WholeFile.write(own.resolve("open.json"), JsonText.write(reasons(open))));
+        }
+        return files;
+    }
+
+    private static ObjectNode result(List<Scored> results) {
+        ObjectNode root = JsonText.object()
+                .put("schema", "classroom50/result/v1")
+                .put("score", hundredths(Sums.of(results, each -> each.points().earned())))
+                .put(
+                        "max-score",
+                        hundredths(Sums.of(results, each -> each.points().max())));
+        ArrayNode tests = root.putArray("tests");
+        for (Scored each : results) {
+            for (Row row : Row.of(each)) {
+                ObjectNode test = tests.addObject()
+                        .put("test-name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME))
+                        .put("passed", row.verdict() == Outcome.PASS)
+                        .put("score", hundredths(row.earned()))
+                        .put("max-score", hundredths(row.max()));
+                if (row.verdict() != Outcome.PASS) {
+                    test.put("message", row.message());
+                }
+            }
+        }
+        return root;
+    }
+
+    private static ObjectNode reasons(List<Scored> open) {
+        ObjectNode root = JsonText.object();
+        open.forEach(each -> root.put(each.result().exercise(), CleanText.line(each.whyOpen(), 2 * LONGEST_NAME)));
+        return root;
+    }
+
+    private static long hundredths(BigDecimal points) {
+        return points.movePointRight(2).longValueExact();
+    }
+}

@@ -1,0 +1,13 @@
+# What autograder.py grades.
+
+# The exercises, separated by commas. `./quorumbook lab` lists all.
+exercises="zookeeper/tree,zookeeper/node-kinds"
+
+# The git URL of a public copy of Quorumbook, without its folder answers/.
+repository=""
+
+# Seconds after which grading stops. Classroom 50 ends the whole job after 15 minutes.
+deadline=720
+
+# More options for `./quorumbook grade`, such as ["--time", "120"]. A rubric.yaml beside this file needs none.
+options=[]
