@@ -55,6 +55,9 @@
         <commons-cli.version>1.5.0</commons-cli.version>
         <!-- What submissions that are zips are read with; Testcontainers brings the same. -->
         <commons-compress.version>1.28.0</commons-compress.version>
+        <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
+        <fastcsv.version>4.1.0</fastcsv.version>
+        <fastexcel.version>0.20.2</fastexcel.version>
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -62,7 +65,6 @@
         <!-- What reads our formats back in tests. -->
         <json-schema-validator.version>3.0.0</json-schema-validator.version>
         <surefire-report-parser.version>3.5.4</surefire-report-parser.version>
-        <fastcsv.version>4.1.0</fastcsv.version>
 
         <errorprone.version>2.42.0</errorprone.version>
         <nullaway.version>0.14.3</nullaway.version>
@@ -229,6 +231,11 @@
                 <groupId>de.siegmar</groupId>
                 <artifactId>fastcsv</artifactId>
                 <version>${fastcsv.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.dhatim</groupId>
+                <artifactId>fastexcel</artifactId>
+                <version>${fastexcel.version}</version>
             </dependency>
         </dependencies>
     </dependencyManagement>

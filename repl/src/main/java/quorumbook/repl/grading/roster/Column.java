@@ -1,0 +1,43 @@
+package quorumbook.repl.grading.roster;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The columns of a roster that are understood, each with the headings that sites and people give it. */
+public enum Column {
+    NAME("name", "names", "fullname", "student", "studentname", "learner", "vollstandigername", "姓名"),
+    FIRST_NAME("firstname", "givenname", "vorname"),
+    LAST_NAME("lastname", "surname", "familyname", "nachname"),
+    /** Canvas's user id, Moodle's participant, or a student number: the other columns tell which. */
+    ID("id", "identifier"),
+    NUMBER("sisuserid", "idnumber", "studentid", "studentnumber", "sid", "idnummer", "matrikelnummer", "学号"),
+    LOGIN("sisloginid", "username", "login", "loginid", "anmeldename", "用户名"),
+    EMAIL("email", "emailaddress", "emailadresse", "邮箱"),
+    SECTION("section"),
+    ROLE("role"),
+    /** Added by a teacher, to say whose a submission is. */
+    KEYS("quorumbook"),
+    GRADE("grade", "bewertung"),
+    MAXIMUM_GRADE("maximumgrade", "bestwertung"),
+    GRADE_MODIFIED("lastmodifiedgrade", "zuletztgeandertbewertung");
+
+    @SuppressWarnings("ImmutableEnumChecker") // made with Set.of
+    private final Set<String> headings;
+
+    Column(String... headings) {
+        this.headings = Set.of(headings);
+    }
+
+    /** Letter case, accents, spaces and punctuation do not matter. */
+    static Optional<Column> headed(String heading) {
+        String letters = Spelling.letters(heading);
+        return Stream.of(values())
+                .filter(column -> column.headings.contains(letters))
+                .findFirst();
+    }
+
+    boolean identifiesAStudent() {
+        return compareTo(EMAIL) <= 0;
+    }
+}

@@ -1,0 +1,114 @@
+package quorumbook.repl.grading.roster;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Learners;
+
+/**
+ * Which submission belongs to which student. A pure function of its arguments that does not depend on their order.
+ *
+ * @param matched by the learner's key; a student has several keys if they handed in by several ways
+ * @param unmatched by the learner's key, the students whom it could belong to; none if it fits nobody
+ */
+public record Matching(Roster roster, Map<String, Student> matched, Map<String, List<Student>> unmatched) {
+    /** No learner's key begins like this, so these remarks are not kept from one run to the next. */
+    private static final String PREFIX = "--roster: ";
+
+    private static final int MOST_NAMES = 20;
+
+    public Matching {
+        matched = Collections.unmodifiableMap(new TreeMap<>(matched));
+        unmatched = Collections.unmodifiableMap(new TreeMap<>(unmatched));
+    }
+
+    public static Matching of(Roster roster, List<Intake> intakes) {
+        return of(roster, Learners.NONE.with(intakes).learners());
+    }
+
+    /** @param learners by their keys */
+    public static Matching of(Roster roster, Map<String, Identity> learners) {
+        Lookup lookup = new Lookup(roster);
+        Map<String, Lookup.Candidates> found = new HashMap<>();
+        Map<Claim, Integer> claims = new HashMap<>();
+        learners.forEach((key, identity) -> {
+            Lookup.Candidates candidates = lookup.candidates(key, identity);
+            found.put(key, candidates);
+            if (candidates.students().size() == 1) {
+                claims.merge(new Claim(candidates.students().get(0), identity.site()), 1, Integer::sum);
+            }
+        });
+        Map<String, Student> matched = new HashMap<>();
+        Map<String, List<Student>> unmatched = new HashMap<>();
+        learners.forEach((key, identity) -> {
+            Lookup.Candidates candidates = Objects.requireNonNull(found.get(key));
+            List<Student> students = candidates.students();
+            // Two learners of one site are two people, so a name alone cannot make them one student.
+            if (students.size() == 1
+                    && (candidates.basis() == Lookup.Basis.ID
+                            || claims.getOrDefault(new Claim(students.get(0), identity.site()), 0) == 1)) {
+                matched.put(key, students.get(0));
+            } else {
+                unmatched.put(key, students);
+            }
+        });
+        return new Matching(roster, matched, unmatched);
+    }
+
+    private record Claim(Student student, Identity.Site site) {}
+
+    /** The students to whom no submission was matched, in the roster's order. */
+    public List<Student> absent() {
+        Set<Student> present = new HashSet<>(matched.values());
+        return roster.students().stream()
+                .filter(student -> !present.contains(student))
+                .toList();
+    }
+
+    /** One line for each match, such as {@code ana = Ana Example (line 3)}. */
+    public List<String> pairs() {
+        return matched.entrySet().stream()
+                .map(each -> each.getKey() + " = " + described(each.getValue()))
+                .toList();
+    }
+
+    /** What a teacher has to know: each submission that is not matched, and who has none. */
+    public List<String> remarks() {
+        List<String> remarks = new ArrayList<>();
+        unmatched.forEach((key, students) -> remarks.add(PREFIX + key + " " + whyUnmatched(students) + "."));
+        if (!unmatched.isEmpty()) {
+            remarks.add(PREFIX + "To match a submission, add a column 'Quorumbook' to the roster, and write "
+                    + unmatched.keySet().iterator().next() + ", for example, into the student's row.");
+        }
+        List<Student> absent = absent();
+        if (!absent.isEmpty()) {
+            String names = absent.stream().limit(MOST_NAMES).map(Student::label).collect(Collectors.joining("; "));
+            String more = absent.size() > MOST_NAMES ? "; and " + (absent.size() - MOST_NAMES) + " more" : "";
+            remarks.add(PREFIX + "No submission was found for " + absent.size() + " of "
+                    + roster.students().size() + " students: " + names + more + ".");
+        }
+        return remarks;
+    }
+
+    private static String whyUnmatched(List<Student> students) {
+        String names = students.stream().map(Matching::described).collect(Collectors.joining(" or "));
+        return switch (students.size()) {
+            case 0 -> "matches no student";
+            case 1 -> "has the name of " + names + ", but another submission fits that student too";
+            default -> "could be " + names;
+        };
+    }
+
+    private static String described(Student student) {
+        return student.label() + " (line " + student.line() + ")";
+    }
+}

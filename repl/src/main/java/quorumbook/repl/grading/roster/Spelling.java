@@ -1,0 +1,52 @@
+package quorumbook.repl.grading.roster;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Normal forms of names and ids, for comparing them. */
+final class Spelling {
+    /** Latin accents and the like. The vowel signs of other scripts tell names apart, and stay. */
+    private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}\\p{M}]+");
+    private static final Pattern LEADING_ZEROS = Pattern.compile("^0+(?=\\d+$)");
+
+    private Spelling() {}
+
+    /** {@code Zoé O'Neil} gives {@code zoeoneil}. */
+    static String letters(String text) {
+        return String.join("", words(text));
+    }
+
+    /** The letters of a name with each of its words first, since the family name may be first or last. */
+    static Set<String> rotations(String name) {
+        List<String> words = new ArrayList<>(words(name));
+        Set<String> rotations = new HashSet<>();
+        for (int i = 0; i < words.size(); i++) {
+            rotations.add(String.join("", words));
+            Collections.rotate(words, 1);
+        }
+        return rotations;
+    }
+
+    /** Without leading zeros, because a spreadsheet saves 007123 as 7123. */
+    static String id(String id) {
+        String lower = Normalizer.normalize(id.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+        return LEADING_ZEROS.matcher(lower).replaceFirst("");
+    }
+
+    private static List<String> words(String text) {
+        String plain = ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+                .replaceAll("");
+        return BETWEEN_WORDS
+                .splitAsStream(plain.toLowerCase(Locale.ROOT))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+}

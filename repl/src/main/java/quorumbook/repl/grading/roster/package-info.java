@@ -1,0 +1,8 @@
+/**
+ * The students of a course, read from a course site's export or a plain list, and which submission belongs to whom. Knows nothing of
+ * results or points.
+ */
+@NullMarked
+package quorumbook.repl.grading.roster;
+
+import org.jspecify.annotations.NullMarked;

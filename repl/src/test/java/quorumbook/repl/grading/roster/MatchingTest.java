@@ -1,0 +1,100 @@
+package quorumbook.repl.grading.roster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Identity.Site;
+import quorumbook.repl.grading.intake.Intake;
+
+class MatchingTest {
+    private static final String CLASS = """
+            Name,Student ID,Username,Email
+            Zoé O'Neil,7123,zoneil,zoe@example.org
+            张伟,2,wei1,wei1@example.org
+            张伟,3,wei2,wei2@example.org
+            """;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '"', textBlock = """
+            NONE, Zoe-ONeil, "", ""
+            NONE, "O'Neil, Zoé", "", ""
+            NONE, 007123, "", ""
+            NONE, ZONEIL, "", ""
+            NONE, zoe, "", ""
+            MOODLE, Zoé ONeil, 815, ""
+            CANVAS, oneilzoé, 4711, ""
+            BLACKBOARD, zoneil, "", zoneil
+            GRADESCOPE, Z. O., "", Zoe@example.org
+            """)
+    void aStudentIsFoundByIdOrByName(Site site, String name, String id, String login) throws IOException {
+        Intake intake = new Intake("key", new Identity(name, site, id, login), Map.of(), List.of());
+
+        Matching matching = Matching.of(roster(CLASS), List.of(intake));
+
+        assertThat(matching.pairs()).containsExactly("key = Zoé O'Neil (line 2)");
+        assertThat(matching.remarks())
+                .containsExactly("--roster: No submission was found for 2 of 3 students: 张伟; 张伟.");
+    }
+
+    @Test
+    void namesakesAreNamedAndNotGuessedEvenIfOneOfThemIsTaken() throws IOException {
+        Matching matching = Matching.of(
+                roster(CLASS),
+                Map.of("张伟", Identity.named("张伟"), "wei1", Identity.named("wei1"), "zo", Identity.named("zo")));
+
+        assertThat(matching.matched()).containsOnlyKeys("wei1");
+        assertThat(matching.remarks())
+                .contains("--roster: 张伟 could be 张伟 (line 3) or 张伟 (line 4).", "--roster: zo matches no student.");
+    }
+
+    @Test
+    void theSameNameWithAnotherIdIsSomebodyElse() throws IOException {
+        Roster roster = roster("Student,ID,SIS Login ID,Section\n\"Example, Ana\",1,ana,A\n");
+
+        assertThat(Matching.of(roster, Map.of("a", new Identity("exampleana", Site.CANVAS, "2", "")))
+                        .unmatched())
+                .containsOnlyKeys("a");
+    }
+
+    @Test
+    void twoLearnersWithOneStudentsNameAreBothUnmatched() throws IOException {
+        Matching matching = Matching.of(
+                roster("Ana\n"), Map.of("ana@monday", Identity.named("ana"), "ana@friday", Identity.named("ana")));
+
+        assertThat(matching.unmatched()).containsOnlyKeys("ana@monday", "ana@friday");
+    }
+
+    @Test
+    void participantNumbersTellNamesakesApart() throws IOException {
+        Roster roster = roster("Identifier,Full name\nParticipant 1,张伟\nParticipant 2,张伟\n");
+
+        assertThat(Matching.of(roster, Map.of("b", new Identity("张伟", Site.MOODLE, "2", "")))
+                        .pairs())
+                .containsExactly("b = 张伟 (line 3)");
+    }
+
+    @Test
+    void theTeachersColumnDecides() throws IOException {
+        Roster roster = roster("Name,Quorumbook\n张伟,\n张伟,张伟 homework1\n");
+
+        assertThat(Matching.of(roster, Map.of("张伟", Identity.named("张伟"), "homework1", Identity.named("homework1")))
+                        .pairs())
+                .containsExactly("homework1 = 张伟 (line 3)", "张伟 = 张伟 (line 3)");
+    }
+
+    private Roster roster(String text) throws IOException {
+        return Roster.read(Files.writeString(folder.resolve("roster.csv"), text));
+    }
+}

@@ -1,0 +1,107 @@
+package quorumbook.repl.grading.roster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RosterTest {
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void canvasRowsThatAreNoStudentsAreLeftOut() throws IOException {
+        assertThat(students("""
+                \uFEFFStudent,ID,SIS User ID,SIS Login ID,Section,Homework 1 (77),Current Score
+                ,,,,,Manual Posting,
+                    Points Possible,,,,,10.00,(read only)
+                "O'Neil, Zoé",4711,007123,zoneil,Monday,,
+                """))
+                .extracting(Student::name, Student::canvasId, Student::number, Student::login)
+                .containsExactly(tuple("O'Neil, Zoé", "4711", "007123", "zoneil"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Identifier,\"Full name\",Grade,\"Last modified (grade)\",\"Feedback comments\"\n\"Participant 815\",\"张伟\",,-,\"two\nlines\"\n",
+                "ID,\"Vollständiger Name\",Bewertung,\"Zuletzt geändert (Bewertung)\"\nTeilnehmer/in815,张伟,,-\n"
+            })
+    void aMoodleWorksheetHasParticipantNumbers(String text) throws IOException {
+        assertThat(read(text).isMoodleWorksheet()).isTrue();
+        assertThat(students(text))
+                .extracting(Student::name, Student::participant, Student::number)
+                .containsExactly(tuple("张伟", "815", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"First name\",Surname,\"ID number\",Institution,Department,\"Email address\"\nZoé,O'Neil,007123,,,zoe@example.org\n",
+                "First Name,Last Name,SID,Email,Role\nZoé,O'Neil,007123,zoe@example.org,Student\nTom,Tutor,,tom@example.org,TA\n",
+                "Name,SID,Email,Total Score\r\nZoé O'Neil,007123,zoe@example.org,\r\n",
+                "Students;;\n;;\nNAME;E-MAIL;student id\n;;\n Zoé O'Neil ;zoe@example.org;007123\n\n",
+                "sep=;\nName;Vorname;Matrikelnummer;E-Mail\nO'Neil;Zoé;007123;zoe@example.org\n",
+                "\"Autumn\" class, group 2\nname\tid\temail\nZoé O'Neil\t007123\tzoe@example.org\nZoé O'Neil\t007123\tzoe@example.org\n",
+                "007123;Zoé O'Neil;zoe@example.org\n"
+            })
+    void theSameStudentIsReadFromEveryLayout(String text) throws IOException {
+        assertThat(students(text))
+                .extracting(Student::name, Student::number, Student::email)
+                .containsExactly(tuple("Zoé O'Neil", "007123", "zoe@example.org"));
+    }
+
+    @Test
+    void blackboardsXlsIsTextWithTabsInUtf16() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("gc.xls"),
+                "\"Last Name\"\t\"First Name\"\t\"Username\"\t\"Student ID\"\n\"O'Neil\"\t\"Zoé\"\t\"zoneil\"\t\"\"\n",
+                StandardCharsets.UTF_16);
+
+        assertThat(Roster.read(file).students())
+                .extracting(Student::name, Student::login)
+                .containsExactly(tuple("Zoé O'Neil", "zoneil"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Name\n"})
+    void aListOfNamesKeepsCommasAndNamesakes(String header) throws IOException {
+        assertThat(students(header + "Müller, Jörg\n\nSid\n张伟\n张伟\n"))
+                .extracting(Student::name)
+                .containsExactly("Müller, Jörg", "Sid", "张伟", "张伟");
+    }
+
+    @Test
+    void whatIsNoRosterIsRefusedWithARemedy() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read("Name,Email\n,\n"))
+                .withMessageContaining("lists no student");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read("PK\u0003\u0004"))
+                .withMessageContaining("Save it as CSV");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Roster.read(folder))
+                .withMessageContaining("no such file");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read("Name,Email\n\"Ana,a@example.org\nBen,b@example.org\n"))
+                .withMessageContaining("roster.csv:2")
+                .withMessageContaining("quotation mark");
+    }
+
+    private List<Student> students(String text) throws IOException {
+        return read(text).students();
+    }
+
+    private Roster read(String text) throws IOException {
+        return Roster.read(Files.writeString(folder.resolve("roster.csv"), text));
+    }
+}
