@@ -22,14 +22,13 @@ import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
-import quorumbook.repl.grading.format.Format;
-import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.run.AfterAnOutage;
 import quorumbook.repl.grading.run.Examiner;
@@ -124,13 +123,8 @@ final class GradeCli implements Callable<Integer> {
             description = "How long one submission may run, after which it is ended and judged (default: 300).")
     private long seconds = Limits.usual().whole().toSeconds();
 
-    @Option(
-            names = "--format",
-            split = ",",
-            paramLabel = "NAME",
-            description = "Write these as well, into --out: ${COMPLETION-CANDIDATES}.",
-            completionCandidates = FormatNames.class)
-    private List<String> formats = new ArrayList<>();
+    @Mixin
+    private final FormatOption formats = new FormatOption();
 
     @Option(names = "--rubric", paramLabel = "FILE", description = "Points per exercise and check. Default: 10 each.")
     private Optional<Path> rubric = Optional.empty();
@@ -150,9 +144,12 @@ final class GradeCli implements Callable<Integer> {
         Quorumbook.course(spec).ifPresent(this::requireApartFromSubmissions);
         Book book = Quorumbook.book(spec);
         List<LessonId> wanted = Exercises.named(exercises, book, spec);
-        List<Format> written = formats();
+        FormatOption.Chosen written = formats.chosen(spec);
+        Optional<Roster> roster = formats.roster(spec);
         Rubric points = Exercises.rubric(rubric, book, spec);
         Intakes intakes = intakes(wanted, book);
+        written.requireIds(
+                roster, intakes.learners().stream().map(Intake::identity).toList(), spec);
         sandbox.word();
         if (seconds < 1 || jobs.filter(each -> each < 1).isPresent()) {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
@@ -166,14 +163,21 @@ final class GradeCli implements Callable<Integer> {
                 Program program = Program.begin(folders, runtime.choice())) {
             Learners learners = Learners.in(out).with(intakes.learners());
             store.keep(Learners.FILE, learners.json());
-            List<String> remarks = new ArrayList<>(intakes.allRemarks());
+            List<AttemptResult> before = store.all();
+            GradeClass group = GradeClass.of(
+                    learners,
+                    roster,
+                    intakes.learners(),
+                    before,
+                    exercises.isEmpty() ? List.of() : Exercises.ids(wanted));
+            List<String> remarks = new ArrayList<>(group.remarks());
+            remarks.addAll(intakes.allRemarks());
             remarks.addAll(store.remarks());
             warn(remarks, screen);
             program.sweep(screen);
             sandbox.require(program, screen);
             Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
             Roll roll = Roll.of(intakes.learners(), wanted, RunSeed.in(out, store, seed), book, results);
-            List<AttemptResult> before = store.all();
             warn(roll.shared(before), screen);
             remarks.addAll(roll.everShared(before));
             Remarks kept = Remarks.keep(out, store, remarks, before, intakes.learners());
@@ -181,7 +185,7 @@ final class GradeCli implements Callable<Integer> {
             return all.isPresent()
                     ? exitCode(
                             intakes,
-                            finish(all.get(), new GradeOutputs(out, store, book, written, points), kept, screen))
+                            finish(all.get(), new GradeOutputs(out, store, book, written, points, group), kept, screen))
                     : STOPPED;
         }
     }
@@ -273,14 +277,14 @@ final class GradeCli implements Callable<Integer> {
     private int finish(Judged all, GradeOutputs outputs, Remarks remarks, ProgressScreen screen) throws IOException {
         screen.busy("writing the pages");
         Marks marks = new Marks(outputs.store().settle(all.results()));
-        List<Path> files = outputs.write(marks.results());
+        GradeOutputs.Written written = outputs.write(marks.results(), remarks.lines());
         screen.idle();
         Page.Writing page = Page.writing().page(Summary.page(all.results())).gap();
         if (!all.spent().times().isEmpty()) {
             page.line(Span.faint("Time, that of all who worked side by side added up: " + all.spent() + "."))
                     .gap();
         }
-        files.forEach(file -> page.line(Span.code(file.toString())));
+        written.files().forEach(file -> page.line(Span.code(file.toString())));
         if (!remarks.lines().isEmpty()) {
             page.line(Span.code(remarks.file().toString()));
         }
@@ -290,6 +294,7 @@ final class GradeCli implements Callable<Integer> {
                 Span.plain("; "),
                 Span.code("./quorumbook replay RECEIPT"),
                 Span.plain(" judges it again."));
+        written.notes().forEach(note -> page.line(Span.warning(note)));
         compareWithNow(marks, outputs.book(), page);
         screen.show(page.done());
         if (all.standstill().isPresent()) {
@@ -299,7 +304,9 @@ final class GradeCli implements Callable<Integer> {
                     + "type the same command to go on from there. The reason: "
                     + all.standstill().get());
         }
-        return all.results().stream().anyMatch(result -> result.verdict() == Outcome.UNKNOWN) ? UNKNOWN : 0;
+        return written.wantsAPerson() || all.results().stream().anyMatch(result -> result.verdict() == Outcome.UNKNOWN)
+                ? UNKNOWN
+                : 0;
     }
 
     /** Where the pages tell of something else than what is handed in by now. */
@@ -340,26 +347,6 @@ final class GradeCli implements Callable<Integer> {
             return found;
         } catch (IllegalArgumentException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private List<Format> formats() {
-        return formats.stream()
-                .map(name -> Formats.named(name)
-                        .orElseThrow(() -> Usage.wrong(
-                                spec,
-                                "There is no format '" + name + "'; there are "
-                                        + String.join(", ", Formats.names())
-                                        + ". Pages for a browser are always written.")))
-                .toList();
-    }
-
-    /** For completion. */
-    static final class FormatNames extends ArrayList<String> {
-        private static final long serialVersionUID = 1L;
-
-        FormatNames() {
-            super(Formats.names());
         }
     }
 }

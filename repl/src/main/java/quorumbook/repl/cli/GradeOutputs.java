@@ -5,60 +5,112 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.grading.format.Format;
+import quorumbook.repl.grading.gradebook.Assigned;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.KnownMistakes;
 import quorumbook.repl.grading.report.ReportPages;
+import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.VerdictTable;
-import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
-record GradeOutputs(Path out, Store store, Book book, List<Format> formats, Rubric rubric) {
-    /** Returns the files that a person would open, the page of the class first. */
-    List<Path> write(List<AttemptResult> results) throws IOException {
+record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen formats, Rubric rubric, GradeClass group) {
+    /**
+     * @param files those that a person would open, the page of the class first
+     * @param notes what to know before a file is imported
+     * @param wantsAPerson whether the roster has left a submission unmatched or points open
+     */
+    record Written(List<Path> files, List<String> notes, boolean wantsAPerson) {}
+
+    Written write(List<AttemptResult> results, List<String> remarks) throws IOException {
+        ClassGrades grades = ClassGrades.of(results, group.learners(), group.matching(), rubric);
+        List<Scored> scored = grades.results();
+        Set<String> named = new HashSet<>(group.exercises());
+        named.addAll(rubric.listed());
+        ClassInfo info = new ClassInfo(
+                Exercises.ids(Exercises.all(book)), Assigned.among(results, named), grades.names(), remarks);
         List<Path> files = new ArrayList<>();
-        List<Scored> scored = results.stream().map(rubric::scored).toList();
-        files.add(pages(scored));
-        files.add(VerdictTable.write(out, results));
-        for (Format format : formats) {
+        files.add(pages(scored, info));
+        files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
+        for (Format format : formats.results()) {
             // A file for each attempt would fill the screen.
             Path folder = out.resolve(format.name());
             List<Path> written = format.write(folder, scored);
             Leftovers.remove(folder, written);
             files.add(written.size() == 1 ? written.get(0) : folder);
         }
-        return files;
+        List<String> notes = new ArrayList<>();
+        for (GradebookFormat format : formats.gradebooks()) {
+            Path folder = out.resolve(format.name());
+            GradebookFormat.Written written = format.write(folder, grades, exercises(info));
+            Leftovers.remove(folder, List.of(written.file()));
+            files.add(written.file());
+            written.notes().forEach(note -> notes.add(format.name() + ": " + note));
+        }
+        return new Written(files, notes, group.hasUnmatched() || grades.hasOpenBesides(results));
     }
 
-    private Path pages(List<Scored> results) throws IOException {
+    private GradebookFormat.Exercises exercises(ClassInfo info) {
+        List<String> assigned = Stream.concat(
+                        info.order().stream(), info.assigned().stream().sorted())
+                .filter(info.assigned()::contains)
+                .distinct()
+                .toList();
+        return new GradebookFormat.Exercises(
+                assigned,
+                group.exercises().isEmpty()
+                        ? assigned
+                        : assigned.stream().filter(group.exercises()::contains).toList());
+    }
+
+    private Path pages(List<Scored> results, ClassInfo info) throws IOException {
         Path answers = Places.ofThisUser().home().resolve("answers");
         Optional<KnownMistakes> own =
                 book.course().flatMap(course -> known(course.root().resolve("answers")));
         List<Path> pages = ReportPages.write(
                 out,
                 results,
-                this::history,
+                info,
+                this::stored,
                 known(answers)
                         .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
-                        .or(() -> own),
-                Exercises.ids(Exercises.all(book)));
+                        .or(() -> own));
         Leftovers.remove(out.resolve(ReportPages.LEARNERS), pages.subList(1, pages.size()));
         return pages.get(0);
     }
 
-    private Optional<History> history(AttemptResult result) {
+    private Stored stored(AttemptResult result) {
+        if (result.submitted().isEmpty()) {
+            return Stored.NOTHING;
+        }
         try {
-            Optional<Path> file = store.receipt(result.attempt()).flatMap(Receipt::history);
-            return file.isPresent() ? Optional.of(HistoryFile.read(file.get()).history()) : Optional.empty();
+            return store.receipt(result.attempt())
+                    .map(receipt -> new Stored(receipt.history().flatMap(GradeOutputs::history), receipt.submission()))
+                    .orElse(Stored.NOTHING);
+        } catch (IOException e) {
+            // The verdict can be shown without the receipt.
+            return Stored.NOTHING;
+        }
+    }
+
+    private static Optional<History> history(Path file) {
+        try {
+            return Optional.of(HistoryFile.read(file).history());
         } catch (IOException e) {
             // A page without its timeline is better than no page.
             return Optional.empty();

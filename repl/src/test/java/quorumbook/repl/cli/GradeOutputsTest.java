@@ -3,6 +3,7 @@ package quorumbook.repl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,12 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.desk.Book;
+import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.report.Handmade;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Store;
@@ -82,6 +88,66 @@ class GradeOutputsTest {
     }
 
     @Test
+    void weekOneShowsOneExerciseWithNamesRemarksAndCode() throws IOException {
+        Path out = temp.resolve("week");
+        String code = "// zookeeper/tree\n// /answer opened: yes\nzk create /shop\n";
+        AttemptResult tree = new Handmade("zoe", "zookeeper/tree")
+                .submitted(Sha256.of(code))
+                .pass("one")
+                .done();
+        AttemptResult lock = new AttemptResult(
+                "zoe",
+                "zookeeper/lock",
+                "Lock",
+                "lock",
+                7,
+                "",
+                NOON,
+                Duration.ZERO,
+                tree.engine(),
+                Optional.of("nothing was handed in"),
+                Blame.LEARNER,
+                List.of(),
+                1,
+                List.of(),
+                "",
+                false);
+        Roster roster =
+                Roster.read(Files.writeString(temp.resolve("roster.csv"), "Name,Username\nZoé O'Neil,zoe\n张伟,wei\n"));
+        GradeClass group = GradeClass.of(Learners.NONE, Optional.of(roster), List.of(), List.of(tree), List.of());
+
+        try (Store store = Store.open(out)) {
+            store.keep(
+                    tree,
+                    new Evidence(
+                            "", Optional.of(code), Optional.empty(), Optional.empty(), Map.of(), Optional.empty()));
+            store.keep(lock, Evidence.none(""));
+            FormatOption.Chosen formats = new FormatOption.Chosen(List.of(), GradebookFormat.all());
+            GradeOutputs.Written written = new GradeOutputs(
+                            out,
+                            store,
+                            Book.in(Path.of(System.getProperty("quorumbook.home"))),
+                            formats,
+                            Rubric.plain(Map.of()),
+                            group)
+                    .write(store.settle(List.of(tree, lock)), group.remarks());
+
+            assertThat(written.wantsAPerson()).isFalse();
+        }
+
+        assertThat(out.resolve("index.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains("2 learners, 1 exercise", "Zoé O", "张伟", "No submission was found for 1 of 2")
+                .doesNotContain("zookeeper/lock");
+        assertThat(out.resolve("learners/zoe.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains("10.00 of 10.00 points", "zk create /shop", "/answer was opened (self-reported");
+        assertThat(Files.readAllLines(out.resolve("moodle/gradebook.csv")))
+                .containsExactly("Username,Full name,zookeeper/tree", "zoe,Zoé O'Neil,10.00", "wei,张伟,");
+        assertThat(out.resolve("receipts").toFile().list()).containsExactly("zoe");
+    }
+
+    @Test
     void answersThatCannotBeReadKeepNoPageFromBeingWritten() throws IOException {
         Path wrong = Files.createDirectories(temp.resolve("answers/zookeeper/tree/wrong"));
         Files.write(wrong.resolve("odd.jsh"), new byte[] {(byte) 0xff});
@@ -119,11 +185,14 @@ class GradeOutputsTest {
                             out,
                             store,
                             Book.in(Path.of(System.getProperty("quorumbook.home"))),
-                            List.of(
-                                    Formats.named("csv").orElseThrow(),
-                                    Formats.named("json").orElseThrow()),
-                            Rubric.plain(Map.of()))
-                    .write(store.settle(run));
+                            new FormatOption.Chosen(
+                                    List.of(
+                                            Formats.named("csv").orElseThrow(),
+                                            Formats.named("json").orElseThrow()),
+                                    List.of()),
+                            Rubric.plain(Map.of()),
+                            new GradeClass(Learners.NONE, Optional.empty(), List.of()))
+                    .write(store.settle(run), List.of());
         }
     }
 

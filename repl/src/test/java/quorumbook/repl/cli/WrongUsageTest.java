@@ -31,6 +31,24 @@ class WrongUsageTest extends Listening {
     }
 
     @Test
+    void aSiteFormatWithoutIdsIsRefusedBeforeAnythingIsJudged(@TempDir Path folder) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("class/ana/zookeeper")).resolve("tree.jsh"), "zk ls /\n");
+        String[] grade = {
+            "grade",
+            folder.resolve("class").toString(),
+            "--out",
+            folder.resolve("out").toString()
+        };
+
+        assertThat(run(grade, "--format", "moodle")).isEqualTo(USAGE);
+        assertThat(run(grade, "--roster", "no-such.csv")).isEqualTo(USAGE);
+
+        assertThat(said()).contains("--format moodle needs --roster FILE", "Cannot use the roster no-such.csv");
+        assertThat(folder.resolve("out")).doesNotExist();
+    }
+
+    @Test
     void aMisspeltExerciseIsAnsweredWithThoseThereAre() {
         for (String command : new String[] {"check", "lab"}) {
             for (String name : new String[] {"tere", "zookeeper/tere", "No such thing", ""}) {

@@ -8,17 +8,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.result.Outcome;
 
 /** What a teacher sees first: how the class stands, whom to look at, and which mistakes were made. */
 final class ClassPage {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    /** More of them would push the table out of sight. */
-    private static final int MOST_UNKNOWN = 12;
 
     private final Gradebook book;
     private final Optional<KnownMistakes> known;
@@ -52,7 +47,7 @@ final class ClassPage {
         if (book.learners().isEmpty()) {
             html.element("p", "There are no results yet. Nobody's submission has been judged.");
         } else {
-            unknown(html);
+            new NoticesPart(book, pages).writeTo(html);
             new MatrixPart(book, pages).writeTo(html);
             new MistakesPart(book, known, pages).writeTo(html);
         }
@@ -84,62 +79,11 @@ final class ClassPage {
                 + ", sandbox: " + engine.sandbox() + ", Java " + engine.java() + ".";
     }
 
-    /** What a person should look at: no learner may be charged with it. */
-    private void unknown(Html html) {
-        List<AttemptResult> unknown = book.results()
-                .filter(result -> result.verdict() == Outcome.UNKNOWN)
-                .toList();
-        if (unknown.isEmpty()) {
-            return;
-        }
-        html.open("section", "aria-labelledby", "look", "class", "look")
-                .element("h2", "For a person to look at", "id", "look");
-        html.element(
-                "p",
-                count(unknown.size(), "result") + " could not be told. That is not the learner's fault and is never "
-                        + "charged.");
-        list(html, unknown.subList(0, Math.min(MOST_UNKNOWN, unknown.size())));
-        if (unknown.size() > MOST_UNKNOWN) {
-            html.open("details").element("summary", "The other " + (unknown.size() - MOST_UNKNOWN));
-            list(html, unknown.subList(MOST_UNKNOWN, unknown.size()));
-            html.close();
-        }
-        html.close().line();
-    }
-
-    private void list(Html html, List<AttemptResult> unknown) {
-        html.open("ul", "class", "unknowns").line();
-        unknown.forEach(result -> unknown(html, result));
-        html.close();
-    }
-
-    private void unknown(Html html, AttemptResult result) {
-        html.open("li").open("b");
-        learner(html, result.learner(), pages.apply(result.learner()));
-        html.close()
-                .text(" ")
-                .element("a", result.exercise(), "href", pages.apply(result.learner()) + "#" + anchor(result))
-                .text(" ")
-                .element(
-                        "span", Plain.cut(whyUnknown(result), CheckPart.MOST) + (result.again() ? " (second run)" : ""))
-                .close()
-                .line();
-    }
-
     static String anchor(AttemptResult result) {
         return new Gradebook.Exercise(result.exercise(), result.title()).anchor();
     }
 
     static void learner(Html html, String name, String page) {
         html.open("a", "href", page).element("bdi", Plain.cut(name, 80)).close();
-    }
-
-    private static String whyUnknown(AttemptResult result) {
-        return result.trouble()
-                .or(() -> result.checks().stream()
-                        .filter(check -> check.verdict() == Outcome.UNKNOWN)
-                        .findFirst()
-                        .map(CheckResult::why))
-                .orElse(result.checks().size() + " of " + result.declared() + " checks said something");
     }
 }

@@ -41,7 +41,8 @@ final class ExercisePart {
         this.prefix = prefix;
     }
 
-    void writeTo(Html html, Optional<History> history) {
+    void writeTo(Html html, Stored stored) {
+        Optional<History> history = stored.history();
         Optional<Timeline> timeline = history.map(this::timeline).filter(each -> !each.isEmpty());
         html.open("section", "class", "card", "aria-labelledby", exercise.anchor())
                 .open("h2", "id", exercise.anchor());
@@ -52,7 +53,15 @@ final class ExercisePart {
         html.element("p", Score.of(scored).sentence(), "class", "score");
         html.element("p", about(), "class", "about");
         remarks(html);
-        checks(html, check -> links(check, history, timeline));
+        if (stored.submission().isPresent()) {
+            html.open("div", "class", "beside").open("div");
+            checks(html, check -> links(check, history, timeline));
+            html.close();
+            CodePart.write(html, stored.submission().get());
+            html.close();
+        } else {
+            checks(html, check -> links(check, history, timeline));
+        }
         timeline.ifPresent(each -> draw(html, each));
         output(html);
         html.close().line();

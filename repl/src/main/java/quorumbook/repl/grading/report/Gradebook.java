@@ -11,8 +11,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
@@ -21,6 +23,7 @@ import quorumbook.repl.grading.rubric.Scored;
 final class Gradebook {
     private final Map<String, Map<String, Scored>> byLearner = new LinkedHashMap<>();
     private final List<Exercise> exercises;
+    private final ClassInfo info;
 
     /** @param title the lesson's */
     record Exercise(String id, String title) {
@@ -39,26 +42,29 @@ final class Gradebook {
     }
 
     /**
-     * Of two results for the same learner and exercise the later one counts.
-     *
-     * @param order of exercises; those that it does not name come last, by their ids
+     * Of two results for the same learner and exercise the later one counts. Exercises that the course's order does not name come last, by their ids.
      */
-    Gradebook(Collection<Scored> results, List<String> order) {
+    Gradebook(Collection<Scored> results, ClassInfo info) {
+        this.info = info;
+        List<String> order = info.order();
         Comparator<String> byOrder =
                 Comparator.comparingInt(id -> order.contains(id) ? order.indexOf(id) : order.size());
         Map<String, Exercise> found = new LinkedHashMap<>();
+        // Names are collated once each: there may be a hundred thousand results.
         results.stream()
-                .sorted(Comparator.comparing(
-                        Scored::result,
-                        Comparator.comparing(AttemptResult::learner, Collator.getInstance(Locale.ROOT))
-                                .thenComparing(AttemptResult::learner)
-                                .thenComparing(AttemptResult::gradedAt)))
+                .map(scored -> scored.result().learner())
+                .distinct()
+                .sorted(Comparator.comparing(info::name, Collator.getInstance(Locale.ROOT))
+                        .thenComparing(Comparator.naturalOrder()))
+                .forEach(learner -> byLearner.put(learner, new TreeMap<>()));
+        results.stream()
+                .sorted(Comparator.comparing(scored -> scored.result().gradedAt()))
                 .forEach(scored -> {
                     AttemptResult result = scored.result();
-                    byLearner
-                            .computeIfAbsent(result.learner(), learner -> new LinkedHashMap<>())
-                            .put(result.exercise(), scored);
-                    found.putIfAbsent(result.exercise(), new Exercise(result.exercise(), result.title()));
+                    Objects.requireNonNull(byLearner.get(result.learner())).put(result.exercise(), scored);
+                    if (isAssigned(result)) {
+                        found.put(result.exercise(), new Exercise(result.exercise(), result.title()));
+                    }
                 });
         exercises = found.values().stream()
                 .sorted(Comparator.comparing(Exercise::id, byOrder.thenComparing(Comparator.naturalOrder())))
@@ -67,6 +73,26 @@ final class Gradebook {
 
     List<String> learners() {
         return List.copyOf(byLearner.keySet());
+    }
+
+    String name(String learner) {
+        return info.name(learner);
+    }
+
+    List<String> remarks() {
+        return info.remarks();
+    }
+
+    boolean isAssigned(AttemptResult result) {
+        return info.assigned().contains(result.exercise());
+    }
+
+    /** The results whose points are not final, also of exercises that have no column. */
+    List<Scored> open() {
+        return byLearner.values().stream()
+                .flatMap(own -> own.values().stream())
+                .filter(Scored::isForAPerson)
+                .toList();
     }
 
     List<Exercise> exercises() {

@@ -1,9 +1,7 @@
 package quorumbook.repl.grading.report;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import quorumbook.labs.history.History;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
@@ -12,17 +10,17 @@ import quorumbook.repl.grading.rubric.Scored;
 final class LearnerPage {
     private final Gradebook book;
     private final String learner;
-    private final Function<AttemptResult, Optional<History>> histories;
+    private final Function<AttemptResult, Stored> stored;
 
-    LearnerPage(Gradebook book, String learner, Function<AttemptResult, Optional<History>> histories) {
+    LearnerPage(Gradebook book, String learner, Function<AttemptResult, Stored> stored) {
         this.book = book;
         this.learner = learner;
-        this.histories = histories;
+        this.stored = stored;
     }
 
     /** @param up the address of the page of the class */
     String page(String up) {
-        String name = Plain.cut(learner, 80);
+        String name = Plain.cut(book.name(learner), 80);
         return Document.of(name, html -> {
             html.element("a", "To the exercises", "class", "skip", "href", "#exercises")
                     .line();
@@ -31,6 +29,11 @@ final class LearnerPage {
                     .element("a", "The class", "href", up)
                     .close();
             html.open("h1").element("bdi", name).close();
+            if (!book.name(learner).equals(learner)) {
+                html.open("p", "class", "about")
+                        .element("code", Plain.cut(learner, 80))
+                        .close();
+            }
             html.open("div", "class", "summary");
             Document.tally(html, book.tally(learner), book.exercises().size());
             html.element("p", book.score(learner).sentence(), "class", "score");
@@ -71,6 +74,6 @@ final class LearnerPage {
     private void exercise(Html html, Exercise exercise, Scored result) {
         List<Exercise> all = book.exercises();
         new ExercisePart(exercise, result, "t" + (all.indexOf(exercise) + 1) + "-")
-                .writeTo(html, histories.apply(result.result()));
+                .writeTo(html, stored.apply(result.result()));
     }
 }

@@ -11,7 +11,7 @@ import quorumbook.repl.grading.rubric.Scored;
 
 /** The table of learners and exercises: its head and its names stay while it scrolls. */
 final class MatrixPart {
-    /** As many exercises fit side by side on a desk's screen. */
+    /** As many exercises fit on a desktop screen with their verdicts in words. More of them get narrow columns. */
     private static final int SIDE_BY_SIDE = 14;
 
     private final Gradebook book;
@@ -30,7 +30,7 @@ final class MatrixPart {
         html.open(
                         "div",
                         "class",
-                        fits ? "matrix fits" : "matrix",
+                        fits ? "matrix fits" : "matrix dense",
                         "tabindex",
                         "0",
                         "role",
@@ -83,8 +83,9 @@ final class MatrixPart {
                 .element("a", exercise.name(), "href", "#" + exercise.anchor(), "title", exercise.title())
                 .close());
         html.close().line().open("tr", "class", "passed").element("th", "Passed", "scope", "row", "class", "who");
-        inTracks((exercise, first) ->
-                html.element("td", share(book.tally(exercise), book.learners().size()), "class", first.strip()));
+        inTracks((exercise, first) -> html.open("td", "class", first.strip())
+                .element("span", share(book.tally(exercise), book.learners().size()))
+                .close());
         html.element(
                         "td",
                         share(
@@ -116,8 +117,12 @@ final class MatrixPart {
     }
 
     private void row(Html html, String learner) {
-        html.open("tr").open("th", "scope", "row", "class", "who", "title", Plain.cut(learner, 200));
-        ClassPage.learner(html, learner, pages.apply(learner));
+        String name = book.name(learner);
+        html.open("tr").open("th", "scope", "row", "class", "who", "title", Plain.cut(name, 200));
+        ClassPage.learner(html, name, pages.apply(learner));
+        if (!name.equals(learner)) {
+            html.text(" ").element("bdi", Plain.cut(learner, 80), "class", "key");
+        }
         html.close();
         inTracks((exercise, first) -> cell(html, learner, exercise, first));
         Score score = book.score(learner);
@@ -146,7 +151,7 @@ final class MatrixPart {
                 "title",
                 said(result.result()) + "; " + score.sentence(),
                 "aria-label",
-                standing.word() + ": " + Plain.cut(learner, 80) + ", " + exercise.id());
+                standing.word() + ": " + Plain.cut(book.name(learner), 80) + ", " + exercise.id());
         standing.writeTo(html);
         if (!score.isForAPerson()) {
             html.text(" ").element("span", score.shortly(), "class", "points");

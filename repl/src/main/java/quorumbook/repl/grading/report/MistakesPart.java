@@ -156,7 +156,7 @@ final class MistakesPart {
         for (int each = 0; each < results.size(); each++) {
             String learner = results.get(each).learner();
             html.text(each == 0 ? "" : ", ");
-            ClassPage.learner(html, learner, pages.apply(learner) + "#" + exercise.anchor());
+            ClassPage.learner(html, book.name(learner), pages.apply(learner) + "#" + exercise.anchor());
         }
         html.close();
         if (results.size() > NAMES) {

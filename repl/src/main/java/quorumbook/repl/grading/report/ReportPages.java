@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.History;
 import quorumbook.repl.file.WholeFile;
@@ -38,14 +41,7 @@ public final class ReportPages {
         return write(out, results, histories, known, order);
     }
 
-    /**
-     * Writes all pages anew, each at once, and none of anybody else's: a page is either the old or the new one.
-     *
-     * @param histories the kept history of a result; asked once for each, one after the other
-     * @param known gives wrong answers their names, on the page of the class only
-     * @param order of the exercises, as in the course
-     * @return the files, the class first
-     */
+    /** Every exercise has a column, learners are shown by their keys, and no code is shown. */
     public static List<Path> write(
             Path out,
             List<Scored> results,
@@ -53,12 +49,35 @@ public final class ReportPages {
             Optional<KnownMistakes> known,
             List<String> order)
             throws IOException {
-        Gradebook book = new Gradebook(results, order);
+        Set<String> all = results.stream().map(each -> each.result().exercise()).collect(Collectors.toSet());
+        return write(
+                out,
+                results,
+                new ClassInfo(order, all, Map.of(), List.of()),
+                result -> new Stored(histories.apply(result), Optional.empty()),
+                known);
+    }
+
+    /**
+     * Writes all pages anew, each at once, and none of anybody else's: a page is either the old or the new one.
+     *
+     * @param stored asked once for each result that is shown, one after the other
+     * @param known gives wrong answers their names, on the page of the class only
+     * @return the files, the class first
+     */
+    public static List<Path> write(
+            Path out,
+            List<Scored> results,
+            ClassInfo info,
+            Function<AttemptResult, Stored> stored,
+            Optional<KnownMistakes> known)
+            throws IOException {
+        Gradebook book = new Gradebook(results, info);
         List<Path> files = new ArrayList<>();
         files.add(WholeFile.write(
                 out.resolve(INDEX), new ClassPage(book, known, learner -> LEARNERS + "/" + file(learner)).page()));
         for (String learner : book.learners()) {
-            String page = new LearnerPage(book, learner, histories).page("../" + INDEX);
+            String page = new LearnerPage(book, learner, stored).page("../" + INDEX);
             files.add(WholeFile.write(out.resolve(LEARNERS).resolve(file(learner)), page));
         }
         return files;

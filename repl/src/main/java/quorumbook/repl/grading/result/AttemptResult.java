@@ -67,6 +67,13 @@ public record AttemptResult(
                 again);
     }
 
+    /** The same under another learner's key. */
+    public AttemptResult of(String key) {
+        return new AttemptResult(
+                key, exercise, title, attempt, seed, submitted, gradedAt, took, engine, trouble, blame, limits,
+                declared, checks, output, again);
+    }
+
     /** Whose fault it is that an exercise was not passed. */
     public enum Blame {
         NOBODY,

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
@@ -25,8 +26,14 @@ import quorumbook.repl.grading.result.AttemptResult;
 public final class Rubric {
     private final BigDecimal points;
     private final Map<String, Worth> exercises;
+    private final Set<String> listed;
 
     Rubric(BigDecimal points, Map<String, Worth> exercises) {
+        this(points, exercises, Set.of());
+    }
+
+    Rubric(BigDecimal points, Map<String, Worth> exercises, Set<String> listed) {
+        this.listed = Set.copyOf(listed);
         this.points = points;
         this.exercises = Map.copyOf(exercises);
     }
@@ -50,6 +57,11 @@ public final class Rubric {
      */
     public static Rubric read(Path file, Map<String, Declared> known) throws IOException {
         return RubricFile.read(file, known);
+    }
+
+    /** The exercises that the rubric's file names. */
+    public Set<String> listed() {
+        return listed;
     }
 
     /** What the result is worth. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -72,7 +73,10 @@ final class RubricFile {
                 exercises.put(id, worth(id, has, place, points));
             });
         }
-        return new Rubric(points, exercises);
+        return new Rubric(
+                points,
+                exercises,
+                keys.containsKey("exercises") ? keys.get("exercises").entries().keySet() : Set.of());
     }
 
     private static Worth worth(String exercise, Declared has, Place place, BigDecimal otherwise) {

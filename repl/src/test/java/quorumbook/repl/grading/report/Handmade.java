@@ -16,7 +16,7 @@ import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** A result written by hand, a part after the other. */
-final class Handmade {
+public final class Handmade {
     private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
 
     private final String learner;
@@ -28,9 +28,10 @@ final class Handmade {
     private Blame blame = Blame.NOBODY;
     private String output = "";
     private String sandbox = "container";
+    private String submitted = "5e3c0c9f21b7".repeat(5);
     private int missing;
 
-    Handmade(String learner, String exercise) {
+    public Handmade(String learner, String exercise) {
         this.learner = learner;
         this.exercise = exercise;
         this.title = "About " + exercise;
@@ -46,11 +47,11 @@ final class Handmade {
         return this;
     }
 
-    Handmade pass(String id) {
+    public Handmade pass(String id) {
         return check(id, Outcome.PASS, "it was seen", "", "", "", List.of());
     }
 
-    Handmade fail(String id, String expected, String actual, Integer... events) {
+    public Handmade fail(String id, String expected, String actual, Integer... events) {
         return check(id, Outcome.FAIL, "", expected, actual, "zk ls /", List.of(events));
     }
 
@@ -78,9 +79,14 @@ final class Handmade {
         return this;
     }
 
-    Handmade trouble(Blame whose, String words) {
+    public Handmade trouble(Blame whose, String words) {
         trouble = Optional.of(words);
         blame = whose;
+        return this;
+    }
+
+    public Handmade submitted(String sha256) {
+        submitted = sha256;
         return this;
     }
 
@@ -99,12 +105,12 @@ final class Handmade {
         return this;
     }
 
-    Handmade missing(int count) {
+    public Handmade missing(int count) {
         missing = count;
         return this;
     }
 
-    AttemptResult done() {
+    public AttemptResult done() {
         return done(0);
     }
 
@@ -116,7 +122,7 @@ final class Handmade {
                 title,
                 "00000000-0000-0000-0000-000000000001",
                 4711,
-                "5e3c0c9f21b7".repeat(5),
+                submitted,
                 NOON.plus(Duration.ofMinutes(minutes)),
                 Duration.ofMillis(1240),
                 new Engine("0.1.0", "3.9.5", "4.3.1", "3.9.2", "processes", sandbox, "17.0.19"),

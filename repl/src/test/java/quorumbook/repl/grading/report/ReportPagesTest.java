@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,9 +74,36 @@ class ReportPagesTest {
                 new Handmade("d", TREE).pass("one").missing(2).done());
 
         assertThat(text(files.get(0)))
-                .contains("For a person to look at", "2 results could not be told")
+                .contains("For a person to look at", "Points are open in 2 cases")
                 .contains("the server was gone", "1 of 3 checks said something");
         assertThat(text(files.get(1))).contains("It is for a person to look at; nothing is charged.");
+    }
+
+    @Test
+    void pointsThatAreOpenBesideAFailedCheckAreExplainedToo() throws Exception {
+        Path index = write(new Handmade("c", TREE)
+                        .fail("one", "x", "y")
+                        .unknown("two", "the server was gone")
+                        .done())
+                .get(0);
+
+        assertThat(text(index)).contains("Points are open in 1 case", "the server was gone");
+    }
+
+    @ParameterizedTest
+    @MethodSource("hostile")
+    void namesRemarksAndCodeAreShownAndNeverObeyed(String text) throws Exception {
+        List<Path> files = ReportPages.write(
+                out,
+                Handmade.scored(new Handmade("ada", TREE).pass("one").done()),
+                new ClassInfo(List.of(), Set.of(TREE), Map.of("ada", text), List.of(text)),
+                each -> new Stored(Optional.empty(), Optional.of(text)),
+                Optional.empty());
+
+        for (Path file : files) {
+            assertThat(elements(parsed(file), "*").map(Element::getTagName)).doesNotContain("script", "img", "iframe");
+        }
+        assertThat(text(files.get(1))).contains("Submitted code", "does not say whether /answer was opened");
     }
 
     @Test
@@ -86,7 +115,7 @@ class ReportPagesTest {
                         .toArray(AttemptResult[]::new))
                 .get(0);
 
-        assertThat(text(index)).contains("30 results could not be told", "The other 18");
+        assertThat(text(index)).contains("Points are open in 30 cases", "The other 18");
         assertThat(elements(parsed(index), "details").count()).isEqualTo(1);
     }
 

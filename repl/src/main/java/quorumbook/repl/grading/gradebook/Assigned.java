@@ -1,0 +1,39 @@
+package quorumbook.repl.grading.gradebook;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.result.AttemptResult;
+
+/** Which exercises a class has been given. Without {@code --exercise} there are results for the whole course. */
+public final class Assigned {
+    private Assigned() {}
+
+    /**
+     * Those of the results' exercises that are named or that somebody has handed in; all of them if there is no such exercise.
+     *
+     * @param named on the command line or in the rubric
+     */
+    public static Set<String> among(List<AttemptResult> results, Collection<String> named) {
+        // An archive that cannot be opened gives every exercise the same trouble, and shows nothing about any of them.
+        Map<List<String>, Long> sameTrouble =
+                results.stream().collect(Collectors.groupingBy(Assigned::trouble, Collectors.counting()));
+        Set<String> assigned = exercises(results.stream()
+                .filter(result -> named.contains(result.exercise())
+                        || !result.submitted().isEmpty()
+                        || !Unjudged.isNothing(result) && sameTrouble.getOrDefault(trouble(result), 0L) == 1)
+                .toList());
+        return assigned.isEmpty() ? exercises(results) : assigned;
+    }
+
+    private static List<String> trouble(AttemptResult result) {
+        return List.of(result.learner(), result.trouble().orElse(result.exercise()));
+    }
+
+    private static Set<String> exercises(List<AttemptResult> results) {
+        return results.stream().map(AttemptResult::exercise).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

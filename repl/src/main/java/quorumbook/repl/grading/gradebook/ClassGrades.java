@@ -1,0 +1,64 @@
+package quorumbook.repl.grading.gradebook;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
+
+/** The points of a class: a row for each student of the roster, and for each other learner. */
+public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
+    public ClassGrades {
+        entries = List.copyOf(entries);
+    }
+
+    /** @param matching of the learners of these results, if there is a roster */
+    public static ClassGrades of(
+            List<AttemptResult> results, Learners learners, Optional<Matching> matching, Rubric rubric) {
+        Entries entries = new Entries(results, learners, rubric);
+        return new ClassGrades(
+                matching.map(entries::ofStudents).orElseGet(entries::ofLearners), matching.map(Matching::roster));
+    }
+
+    /** The results of all rows, each under its row's key. */
+    public List<Scored> results() {
+        return entries.stream()
+                .flatMap(entry ->
+                        entry.of(entry.results().keySet().stream().sorted().toList()))
+                .toList();
+    }
+
+    /** Whether matching the roster has left points open, besides those that are open in the judged results. */
+    public boolean hasOpenBesides(List<AttemptResult> judged) {
+        Set<String> attempts = judged.stream().map(AttemptResult::attempt).collect(Collectors.toSet());
+        return results().stream()
+                .anyMatch(each ->
+                        each.isForAPerson() && !attempts.contains(each.result().attempt()));
+    }
+
+    /** The name of each key. */
+    public Map<String, String> names() {
+        return entries.stream().collect(Collectors.toMap(Entry::key, Entry::name));
+    }
+
+    /** What these exercises are worth together. */
+    BigDecimal max(List<String> exercises) {
+        return exercises.stream()
+                .flatMap(exercise -> entries.stream()
+                        .flatMap(entry -> entry.of(List.of(exercise)))
+                        .limit(1))
+                .map(each -> each.points().max())
+                .reduce(BigDecimal.ZERO.setScale(2), BigDecimal::add);
+    }
+
+    boolean isUnmatched(Entry entry) {
+        return roster.isPresent() && entry.student().isEmpty();
+    }
+}

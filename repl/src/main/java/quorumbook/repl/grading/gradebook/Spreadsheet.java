@@ -1,0 +1,118 @@
+package quorumbook.repl.grading.gradebook;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import quorumbook.repl.file.WholeFile;
+import quorumbook.repl.grading.format.CleanText;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
+
+/** The gradebook for Excel and LibreOffice. Names and ids are text cells, so 007123 keeps its zeros and =A1 is no formula. */
+final class Spreadsheet implements GradebookFormat {
+    private static final List<String> WHO = List.of("Name", "Student ID", "Login or email", "Key");
+    private static final int LONGEST_CELL = 2_000;
+    private static final int WIDE = 26;
+
+    @Override
+    public String name() {
+        return "xlsx";
+    }
+
+    @Override
+    public Optional<String> refusal(Optional<Roster> roster, Collection<Identity> learners) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(bytes, "Quorumbook", null)) {
+            Worksheet sheet = workbook.newWorksheet("Grades");
+            List<String> assigned = exercises.assigned();
+            header(sheet, assigned);
+            BigDecimal max = grades.max(assigned);
+            int row = 1;
+            for (Entry entry : grades.entries()) {
+                int column = 0;
+                for (String cell : who(entry)) {
+                    text(sheet, row, column++, cell);
+                }
+                for (String exercise : assigned) {
+                    number(sheet, row, column++, entry.points(List.of(exercise)));
+                }
+                number(sheet, row, column++, entry.points(assigned));
+                number(sheet, row, column++, Optional.of(max));
+                text(sheet, row++, column, note(entry, grades, assigned));
+            }
+        }
+        return new Written(WholeFile.write(folder.resolve("gradebook.xlsx"), bytes.toByteArray()), List.of());
+    }
+
+    private static void header(Worksheet sheet, List<String> exercises) {
+        List<String> headings = new ArrayList<>(WHO);
+        headings.addAll(exercises);
+        headings.addAll(List.of("Total", "Max", "Note"));
+        for (int column = 0; column < headings.size(); column++) {
+            sheet.value(0, column, headings.get(column));
+            sheet.style(0, column).bold().set();
+            boolean isText = column < WHO.size() || column == headings.size() - 1;
+            sheet.width(column, isText ? WIDE : Math.max(9, headings.get(column).length() + 2));
+        }
+        sheet.freezePane(1, 1);
+    }
+
+    private static List<String> who(Entry entry) {
+        Identity identity = entry.identity();
+        // The ids in Canvas's and Moodle's file names are no student numbers.
+        String number = identity.site() == Identity.Site.GRADESCOPE ? identity.id() : "";
+        return List.of(
+                entry.name(),
+                entry.student()
+                        .map(Student::number)
+                        .filter(each -> !each.isEmpty())
+                        .orElse(number),
+                entry.student()
+                        .map(student -> student.login().isEmpty() ? student.email() : student.login())
+                        .filter(each -> !each.isEmpty())
+                        .orElse(identity.login()),
+                entry.key());
+    }
+
+    private static String note(Entry entry, ClassGrades grades, List<String> exercises) {
+        List<String> notes = new ArrayList<>();
+        if (grades.isUnmatched(entry)) {
+            notes.add("not matched to the roster");
+        }
+        if (entry.of(exercises).allMatch(each -> Unjudged.isNothing(each.result()))) {
+            notes.add("nothing was handed in");
+        }
+        entry.of(exercises)
+                .filter(each -> each.isForAPerson())
+                .forEach(each -> notes.add(each.result().exercise() + " is open: " + each.whyOpen()));
+        return String.join("; ", notes);
+    }
+
+    private static void text(Worksheet sheet, int row, int column, String text) {
+        if (!text.isEmpty()) {
+            sheet.value(row, column, CleanText.line(text, LONGEST_CELL));
+            // With this format the cell stays text when somebody edits it.
+            sheet.style(row, column).format("@").set();
+        }
+    }
+
+    private static void number(Worksheet sheet, int row, int column, Optional<BigDecimal> points) {
+        points.ifPresent(value -> {
+            sheet.value(row, column, value);
+            sheet.style(row, column).format("0.00").set();
+        });
+    }
+}

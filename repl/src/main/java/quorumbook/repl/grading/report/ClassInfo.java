@@ -1,0 +1,25 @@
+package quorumbook.repl.grading.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the pages need to know about a class besides its results.
+ *
+ * @param order of the exercises, as in the course
+ * @param assigned the exercises that have a column and count for the totals
+ * @param names by the learner's key; who has none is shown by their key
+ */
+public record ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks) {
+    public ClassInfo {
+        order = List.copyOf(order);
+        assigned = Set.copyOf(assigned);
+        names = Map.copyOf(names);
+        remarks = List.copyOf(remarks);
+    }
+
+    String name(String learner) {
+        return names.getOrDefault(learner, learner);
+    }
+}
