@@ -167,6 +167,9 @@ enum Rule {
                             "quorumbook.agent..",
                             // in a server's JVM standard input ends when the workbook does
                             "quorumbook.labs.cluster.process.guard..")
+                    // keeps what ZooKeeper's shell prints to them out of the terminal
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.tools.StrayPrints")
                     .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS),
             "quorumbook.broken.reach"),
 

@@ -260,7 +260,8 @@ public final class ZkTool implements AutoCloseable {
     private int execute(CliCommand command, List<String> words, ZkSession open) throws InterruptedException {
         Complaints complaints = new Complaints(output);
         try (Printing out = Printing.to(output::out);
-                Printing err = Printing.to(complaints::said)) {
+                Printing err = Printing.to(complaints::said);
+                StrayPrints unused = StrayPrints.to(output::err)) {
             command.setOut(out);
             command.setErr(err);
             command.setZk(open.client());
