@@ -58,6 +58,8 @@
         <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
         <fastcsv.version>4.1.0</fastcsv.version>
         <fastexcel.version>0.20.2</fastexcel.version>
+        <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
+        <juniversalchardet.version>2.5.2</juniversalchardet.version>
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -130,6 +132,11 @@
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-compress</artifactId>
                 <version>${commons-compress.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.albfernandez</groupId>
+                <artifactId>juniversalchardet</artifactId>
+                <version>${juniversalchardet.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.kafka</groupId>

@@ -20,6 +20,10 @@
             <artifactId>commonmark-ext-gfm-tables</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.github.albfernandez</groupId>
+            <artifactId>juniversalchardet</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>

@@ -1,12 +1,12 @@
 package quorumbook.lessons;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.lessons.text.DecodedText;
 
 /**
  * Reads lessons from the folder that holds {@code syllabus.yaml}. A block that the reader does not understand is shown as the
@@ -50,13 +50,12 @@ public final class LessonReader {
 
     static List<String> lines(Path file) {
         try {
-            // Windows editors may begin a file with a byte order mark.
-            return Files.readString(file).replaceFirst("^\uFEFF", "").lines().toList();
+            return DecodedText.read(file).text().lines().toList();
         } catch (NoSuchFileException e) {
             throw new LessonException(
                     file + " does not exist; the lessons are part of the project: is the clone complete?", e);
         } catch (IOException e) {
-            throw new LessonException(file + " cannot be read as UTF-8 text: " + e.getMessage(), e);
+            throw new LessonException(file + " cannot be read: " + e.getMessage(), e);
         }
     }
 

@@ -1,7 +1,6 @@
 package quorumbook.repl.cli;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.command.Measurements;
 import quorumbook.repl.command.Submission;
 import quorumbook.repl.command.Verdicts;
@@ -24,6 +24,7 @@ import quorumbook.repl.desk.Program;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.input.SubmissionText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -64,11 +65,12 @@ final class CheckCli implements Callable<Integer> {
         Places folders = Places.ofThisUser();
         Book book = Quorumbook.book(spec);
         LessonId id = Exercises.named(exercise, book, spec);
-        String submission = submission();
+        SubmissionText submission = submission();
         Screen screen = PlainScreen.ofStandardStreams();
+        submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, remark + "\n"));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
-            return judged(program, book, id, submission, screen);
+            return judged(program, book, id, submission.text(), screen);
         }
     }
 
@@ -91,13 +93,14 @@ final class CheckCli implements Callable<Integer> {
         }
     }
 
-    private String submission() {
+    private SubmissionText submission() {
         String name = file.map(Path::toString).orElse("standard input");
         try {
             int limit = SavedText.LARGEST_SUBMISSION;
-            return file.isPresent() ? SavedText.read(file.get(), limit) : SavedText.read(System.in, limit);
-        } catch (CharacterCodingException e) {
-            throw Usage.wrong(spec, "The submission is not text in UTF-8: " + name + ".");
+            byte[] bytes = file.isPresent() ? SavedText.bytes(file.get(), limit) : SavedText.bytes(System.in, limit);
+            return SubmissionText.of(bytes, name);
+        } catch (NotTextException e) {
+            throw Usage.wrong(spec, e.about(name));
         } catch (NoSuchFileException e) {
             throw Usage.wrong(spec, "There is no file " + name + ".");
         } catch (IOException e) {

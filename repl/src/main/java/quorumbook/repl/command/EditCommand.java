@@ -12,8 +12,10 @@ import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.Draft;
 import quorumbook.repl.desk.LessonDefinitions;
 import quorumbook.repl.desk.Typed;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.input.NormalizedText;
 
 /** Edits text in a full-screen editor and runs it. */
 final class EditCommand implements Command {
@@ -37,7 +39,7 @@ final class EditCommand implements Command {
             return draft(desk);
         }
         Path file = words.path();
-        return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : starter(desk);
+        return Files.exists(file) ? SavedText.read(file) : starter(desk);
     }
 
     private static String starter(Desk desk) {
@@ -58,7 +60,7 @@ final class EditCommand implements Command {
     private static void keepDraft(Desk desk, String edited) throws InterruptedException {
         List<String> definitions = desk.definitions();
         List<String> accepted = desk.typed().all().stream().map(Typed::text).toList();
-        String text = "\n" + edited.strip() + "\n";
+        String text = "\n" + NormalizedText.of(edited).text().strip() + "\n";
         for (String each : new InputReader(desk.languages()::isUnfinished).split(edited)) {
             String input = each.strip();
             boolean stays = Language.of(input) == Language.JAVA

@@ -34,7 +34,7 @@ final class OpenCommand implements Command {
         } catch (NoSuchFileException e) {
             return Reply.refused("There is no file " + file + ".");
         } catch (IOException e) {
-            return Reply.refused("Cannot read " + file + " (" + e.getMessage() + "). It should be text in UTF-8.");
+            return Reply.refused("Cannot read " + file + " (" + e.getMessage() + ").");
         }
     }
 }

@@ -1,12 +1,12 @@
 package quorumbook.repl.command;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import quorumbook.labs.await.Eventually;
+import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.page.Page;
@@ -86,9 +86,9 @@ final class WatchCommand implements Command {
                 String text = SavedText.read(file);
                 unreadable = false;
                 return text.isBlank() ? latest : text;
-            } catch (CharacterCodingException e) {
+            } catch (NotTextException e) {
                 if (!unreadable) {
-                    desk.screen().busy(file + " is not text in UTF-8: save it as that, Ctrl-C ends");
+                    desk.screen().busy(e.about(file.toString()) + " Ctrl-C ends");
                 }
                 unreadable = true;
                 return latest;

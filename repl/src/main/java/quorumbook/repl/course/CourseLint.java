@@ -19,6 +19,7 @@ import quorumbook.lessons.LessonReader;
 import quorumbook.lessons.Lint;
 import quorumbook.lessons.Problem;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.file.SavedText;
 
 /** Verifies that a course's syllabus, lessons and exercises refer to the same things. */
 final class CourseLint {
@@ -187,7 +188,7 @@ final class CourseLint {
     /** The first line that contains the text; 1 if none does. */
     private static int lineOf(Path file, Object text) {
         try {
-            List<String> lines = Files.readAllLines(file);
+            List<String> lines = SavedText.read(file).lines().toList();
             return IntStream.range(0, lines.size())
                             .filter(at -> lines.get(at).contains(text.toString()))
                             .findFirst()

@@ -147,7 +147,7 @@ public final class Book {
         try {
             return Files.exists(file) ? Optional.of(SavedText.read(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new LessonException("Cannot read %s (%s). It must be UTF-8 text.".formatted(file, e), e);
+            throw new LessonException("Cannot read %s (%s).".formatted(file, e.getMessage()), e);
         }
     }
 }

@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Splits text into inputs, each of which is run by itself: a command, or the lines that make up a piece of Java.
+ * Splits text into inputs, each of which is run by itself: a command, or the lines that make up a piece of Java. The text
+ * is {@linkplain NormalizedText normalized} first.
  *
  * @param needsMoreJava whether javac's parser, as JShell uses it, expects more after a piece of Java
  */
@@ -30,14 +31,15 @@ public record InputReader(Predicate<String> needsMoreJava) {
 
     /** Whether Enter should start another line, because the last input of the text is not complete. */
     public boolean isUnfinished(String text) {
-        List<String> inputs = split(text);
+        String normalized = normalized(text);
+        List<String> inputs = splitNormalized(normalized);
         if (inputs.isEmpty()) {
             return false;
         }
         String last = inputs.get(inputs.size() - 1);
         if (Language.of(last) == Language.JAVA) {
             // With an earlier brace still open, an error has cut the text into several inputs.
-            return JavaOutline.of(inputs.stream().allMatch(InputReader::isJava) ? text : last)
+            return JavaOutline.of(inputs.stream().allMatch(InputReader::isJava) ? normalized : last)
                             .isOpen()
                     || needsMore(last);
         }
@@ -73,7 +75,15 @@ public record InputReader(Predicate<String> needsMoreJava) {
 
     /** As {@link #inputs}, but nothing is added. */
     public List<String> split(String text) {
-        List<String> lines = new ArrayList<>(withoutMark(text).lines().toList());
+        return splitNormalized(normalized(text));
+    }
+
+    private static String normalized(String text) {
+        return NormalizedText.of(withoutMark(text)).text();
+    }
+
+    private List<String> splitNormalized(String text) {
+        List<String> lines = new ArrayList<>(text.lines().toList());
         List<String> inputs = new ArrayList<>();
         int start = 0;
         while (start < lines.size()) {

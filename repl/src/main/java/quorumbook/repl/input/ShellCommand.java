@@ -68,12 +68,12 @@ public record ShellCommand(String words, Optional<List<String>> input) {
         return end < 0 ? typed : typed.substring(0, end);
     }
 
-    private static boolean goesOn(String typed, int end) {
+    static boolean goesOn(String typed, int end) {
         return typed.startsWith("\\", end - 1) && !typed.startsWith("\\", end - 2);
     }
 
     /** The line after which there is no more to read, if the command says that it reads what is below. */
-    private static Optional<String> end(String command) {
+    static Optional<String> end(String command) {
         int here = command.lastIndexOf(HERE);
         Matcher end = END.matcher(command.substring(here + HERE.length()).strip());
         return here >= 0 && end.matches() ? Optional.of(end.group(2)) : Optional.empty();

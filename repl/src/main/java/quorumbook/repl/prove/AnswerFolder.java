@@ -1,7 +1,6 @@
 package quorumbook.repl.prove;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.command.Submission;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.file.SavedText;
@@ -123,9 +123,9 @@ public record AnswerFolder(Path root, Book book) {
 
     private static String read(Path file) {
         try {
-            return SavedText.read(file).replaceFirst("^\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            throw new ProofException("%s is not UTF-8 text. Save it as UTF-8.".formatted(file), e);
+            return SavedText.read(file);
+        } catch (NotTextException e) {
+            throw new ProofException(e.about(file.toString()), e);
         } catch (IOException e) {
             throw new ProofException("Cannot read %s (%s).".formatted(file, e), e);
         }

@@ -55,7 +55,7 @@ final class ApprovedPage {
     private static Optional<List<String>> approved(Answer answer) {
         try {
             return Files.exists(answer.pageFile())
-                    ? Optional.of(masked(SavedText.read(answer.pageFile()).replaceFirst("^\uFEFF", "")))
+                    ? Optional.of(masked(SavedText.read(answer.pageFile())))
                     : Optional.empty();
         } catch (IOException e) {
             throw new ProofException(

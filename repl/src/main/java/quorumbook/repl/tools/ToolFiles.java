@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
+import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Pipeline.OutputFile;
 
 /** The files that {@code <} and {@code >} name. */
@@ -30,7 +30,8 @@ public interface ToolFiles {
 
         @Override
         public String read(String name) throws IOException {
-            return InputReader.withoutMark(SavedText.read(SavedText.path(name), MAX_MEGABYTES << 20));
+            return DecodedText.ofAnyFormat(SavedText.bytes(SavedText.path(name), MAX_MEGABYTES << 20))
+                    .text();
         }
 
         @Override

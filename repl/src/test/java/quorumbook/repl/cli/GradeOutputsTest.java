@@ -150,7 +150,7 @@ class GradeOutputsTest {
     @Test
     void answersThatCannotBeReadKeepNoPageFromBeingWritten() throws IOException {
         Path wrong = Files.createDirectories(temp.resolve("answers/zookeeper/tree/wrong"));
-        Files.write(wrong.resolve("odd.jsh"), new byte[] {(byte) 0xff});
+        Files.write(wrong.resolve("odd.jsh"), new byte[] {(byte) 0xff, 0});
         Files.writeString(wrong.resolve("odd.page.txt"), "✗ it holds  it-holds\n  expected  a\n  actual  b\n");
 
         assertThat(GradeOutputs.known(temp.resolve("answers"))).isEmpty();

@@ -23,7 +23,7 @@ class InputReaderTest {
             "/cluster",
             "/predict lost 5",
             "ls /",
-            "$ zkServer.sh status",
+            "bin/zkServer.sh status",
             "kafka-topics --create \\\n    --topic pears",
             "kafka-console-producer --topic pears <<END\nzk is a record here\n{\nEND",
             "int count = 1",
@@ -104,6 +104,14 @@ class InputReaderTest {
 
     private static List<String> withoutSemicolons(List<String> inputs) {
         return inputs.stream().map(input -> input.replaceFirst(";$", "")).toList();
+    }
+
+    @Test
+    void textIsNormalizedBeforeItIsSplit() {
+        assertThat(READER.inputs("tree> zk\u00a0create /a; // b\nCreated /a\ntree> f(“{”)"))
+                .containsExactly("zk create /a", "f(\"{\")");
+        assertThat(READER.isUnfinished("f(“{”)")).isFalse();
+        assertThat(READER.isUnfinished("tree> void f() {")).isTrue();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
@@ -89,7 +90,7 @@ public final class KnownMistakes {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file);
+            return SavedText.read(file);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + file, e);
         }

@@ -2,8 +2,6 @@ package quorumbook.repl.grading.rubric;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,6 +13,8 @@ import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.NotTextException;
 
 /**
  * A rubric's file:
@@ -44,13 +44,14 @@ final class RubricFile {
         try {
             LoadSettings settings =
                     LoadSettings.builder().setLabel(name).setUseMarks(true).build();
-            Optional<Node> root = new Compose(settings).composeString(Files.readString(file));
+            Optional<Node> root =
+                    new Compose(settings).composeString(DecodedText.read(file).text());
             if (root.isEmpty()) {
                 throw new RubricException(name + ":1: the rubric is empty; it begins with points: or exercises:");
             }
             return new RubricFile(known).rubric(Place.root(name, root.get()));
-        } catch (CharacterCodingException e) {
-            throw new RubricException(name + ":1: this is not text in UTF-8");
+        } catch (NotTextException e) {
+            throw new RubricException(e.about(name));
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             throw new RubricException(name + ":" + line + ": this is not YAML: " + e.getProblem());

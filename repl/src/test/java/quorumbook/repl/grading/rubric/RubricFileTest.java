@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,9 +94,18 @@ class RubricFileTest {
 
     @Test
     void refusesWhatIsNoText() throws IOException {
-        Path file = Files.write(folder.resolve("rubric.yaml"), new byte[] {(byte) 0xff, (byte) 0xfe});
+        Path file = Files.write(folder.resolve("rubric.yaml"), "{\\rtf1 points: 3}".getBytes(StandardCharsets.UTF_8));
 
-        assertThatThrownBy(() -> Rubric.read(file, KNOWN)).hasMessageContaining("not text in UTF-8");
+        assertThatThrownBy(() -> Rubric.read(file, KNOWN)).hasMessageContaining("RTF");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, Übung", "GBK, 第一周", "windows-1252, Übung"})
+    void readsOtherEncodings(String encoding, String comment) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("saved.yaml"), "# " + comment + "\r\npoints: 3\r\n", Charset.forName(encoding));
+
+        assertThat(Rubric.read(file, KNOWN)).usingRecursiveComparison().isEqualTo(read("points: 3"));
     }
 
     private Rubric read(String text) throws IOException {

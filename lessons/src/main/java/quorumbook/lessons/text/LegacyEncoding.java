@@ -1,0 +1,90 @@
+package quorumbook.lessons.text;
+
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.mozilla.universalchardet.UniversalDetector;
+
+/**
+ * Decodes text that is not Unicode. The detection library works on character frequencies, so it needs a few sentences. A file
+ * with one non-ASCII comment or name has less, and is taken as GB18030 (which includes GBK) or Windows-1252 by its shape.
+ */
+final class LegacyEncoding {
+    private static final Charset GB18030 = Charset.forName("GB18030");
+    private static final Charset GB2312 = Charset.forName("GB2312");
+    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+
+    /** The library's other answers are single-byte code pages, which it also reports for lists of Chinese or French names. */
+    private static final Set<String> TRUSTED = Set.of("GB18030", "BIG5", "SHIFT_JIS", "EUC-JP", "EUC-KR");
+
+    /** Western text hardly has four such bytes in a row, and the library takes some of it for Korean. */
+    private static final Pattern TWO_WIDE_CHARACTERS = Pattern.compile("[\\x80-\\xff&&[^\\xa0]]{4}");
+
+    private static final int ENOUGH_FOR_DETECTION = 6;
+    private static final int FIRST_RARE_GB2312_ROW = 0xd8;
+    private static final Pattern NON_ASCII = Pattern.compile("\\P{ASCII}+");
+
+    private LegacyEncoding() {}
+
+    /** Empty for binary data, for damaged UTF-8, and if no encoding fits. */
+    static Optional<DecodedText> decode(byte[] bytes) {
+        String asUtf8 = new String(bytes, StandardCharsets.UTF_8);
+        if (asUtf8.indexOf('\0') >= 0 || isDamagedUtf8(asUtf8)) {
+            return Optional.empty();
+        }
+        Optional<DecodedText> chinese = DecodedText.strictly(bytes, GB18030);
+        return detected(bytes)
+                .or(() -> chinese.filter(decoded -> looksChinese(decoded.text())))
+                .or(() -> DecodedText.strictly(bytes, WINDOWS_1252))
+                .or(() -> chinese);
+    }
+
+    /** Reading such a file in another encoding would garble all of its valid characters. */
+    private static boolean isDamagedUtf8(String text) {
+        long invalid = text.chars().filter(each -> each == '\uFFFD').count();
+        long valid = text.chars().filter(each -> each > 0x7f).count() - invalid;
+        return valid >= 8 * invalid;
+    }
+
+    private static Optional<DecodedText> detected(byte[] bytes) {
+        String raw = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (TWO_WIDE_CHARACTERS.matcher(raw).results().count() < ENOUGH_FOR_DETECTION) {
+            return Optional.empty();
+        }
+        UniversalDetector detector = new UniversalDetector();
+        detector.handleData(bytes);
+        detector.dataEnd();
+        return Optional.ofNullable(detector.getDetectedCharset())
+                .filter(TRUSTED::contains)
+                .flatMap(name -> DecodedText.strictly(bytes, Charset.forName(name)));
+    }
+
+    /** Western text is often valid GB18030 too, but then yields single rare characters in the middle of Latin words. */
+    private static boolean looksChinese(String text) {
+        CharsetEncoder common = GB2312.newEncoder();
+        int balance = 0;
+        for (MatchResult run : NON_ASCII.matcher(text).results().toList()) {
+            boolean isChinese = run.group().chars().anyMatch(each -> common.canEncode((char) each))
+                    && !isPartOfLatinWord(text, run);
+            balance += isChinese ? run.group().length() : -run.group().length();
+        }
+        return balance >= 0;
+    }
+
+    /** Two accented letters in a row, as in Größe or CONCEIÇÃO, are one GB2312 character. */
+    private static boolean isPartOfLatinWord(String text, MatchResult run) {
+        if (run.group().length() > 1) {
+            return false;
+        }
+        char before = run.start() == 0 ? ' ' : text.charAt(run.start() - 1);
+        char after = run.end() == text.length() ? ' ' : text.charAt(run.end());
+        boolean isRare = Byte.toUnsignedInt(run.group().getBytes(GB2312)[0]) >= FIRST_RARE_GB2312_ROW;
+        return isRare
+                ? Character.isLetter(before) || Character.isLetter(after)
+                : Character.isUpperCase(before) && Character.isUpperCase(after);
+    }
+}

@@ -1,0 +1,110 @@
+package quorumbook.lessons.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.Charset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DecodedTextTest {
+    private static void assertDecodes(String words, String encoding) throws NotTextException {
+        String text = "// " + words + "\r\nzk create /a 1\r\n";
+
+        assertThat(DecodedText.of(text.getBytes(Charset.forName(encoding))).text())
+                .isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsUnicodeWithAndWithoutAByteOrderMark(String encoding) throws NotTextException {
+        assertDecodes("Zoé 张伟 一", encoding);
+        DecodedText marked = DecodedText.of("\uFEFFZoé".getBytes(Charset.forName(encoding)));
+
+        assertThat(marked.text()).isEqualTo("Zoé");
+        assertThat(marked.isGuessed()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "好",
+                "张伟",
+                "闫鑫",
+                "王玥",
+                "刘喆堃",
+                "用Java写",
+                "zk节点",
+                "第1题",
+                "作业 𠮷",
+                "a　b",
+                "“ok”",
+                "先创建父节点，再创建两个子节点，然后设置库存的值，最后删除旧的分支。"
+            })
+    void readsChineseHoweverShort(String words) throws NotTextException {
+        assertDecodes(words, "GB18030");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Zoé",
+                "Müller, Jörg",
+                "Übung",
+                "Größe",
+                "Conceição",
+                "CONCEIÇÃO",
+                "créée",
+                "Peña",
+                "“ok”",
+                "it’s",
+                "\u00a0\u00a0\u00a0\u00a0x",
+                "5 €"
+            })
+    void readsWesternTextHoweverShort(String words) throws NotTextException {
+        assertDecodes(words, "windows-1252");
+        assertDecodes((words + "\n").repeat(60), "windows-1252");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Big5, 我們先建立一個父節點，然後在它的下面建立兩個子節點，最後把不要的資料全部刪除。",
+        "Shift_JIS, まず親のノードを作成してから、その下に二つの子ノードを作成します。",
+        "EUC-KR, 먼저 부모 노드를 만들고 그 다음에 두 개의 자식 노드를 만들어야 합니다."
+    })
+    void detectsOtherEastAsianEncodingsInASentence(String encoding, String words) throws NotTextException {
+        assertDecodes(words, encoding);
+    }
+
+    @Test
+    void refusesDamagedUtf8InsteadOfGarblingIt() {
+        byte[] bytes = "// 先创建父节点再创建子节点\nzk ls /?".getBytes(UTF_8);
+        bytes[bytes.length - 1] = (byte) 0xe4;
+
+        assertThatThrownBy(() -> DecodedText.of(bytes)).hasMessageContaining("line 2 that are not valid UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            ignoreLeadingAndTrailingWhitespace = false,
+            value = {"{\\rtf1\\ansi zk ls /}~RTF", "%PDF-1.7~PDF", "PK\3\4..word/document.xml~.docx", "PK\3\4a~zip"})
+    void namesTheFormatOfWhatIsNotPlainText(String content, String format) {
+        assertThatThrownBy(() -> DecodedText.of(content.getBytes(ISO_8859_1))).hasMessageContaining(format);
+    }
+
+    @Test
+    void refusesOtherBinaryData() {
+        assertThatThrownBy(() -> DecodedText.of(new byte[] {(byte) 0xe4, 0, 0, 7}))
+                .hasMessageContaining("binary");
+    }
+
+    @Test
+    void dataMayBeInAnyTextFormat() throws NotTextException {
+        assertThat(DecodedText.ofAnyFormat("<html>".getBytes(UTF_8)).text()).isEqualTo("<html>");
+    }
+}

@@ -1,0 +1,23 @@
+package quorumbook.repl.input;
+
+/** A kind of change that {@link NormalizedText} makes. */
+public enum Correction {
+    QUOTES("word-processor quotes", "they are read as plain quotes"),
+    SPACES("no-break, full-width or other special spaces", "they are read as plain spaces"),
+    PROMPTS("pasted prompts", "they are ignored"),
+    OUTPUT("lines that look like the output of a command", "they are not run"),
+    COMMENTS("comments on command lines", "they are ignored"),
+    SEMICOLONS("commands that end in a semicolon", "the semicolon is ignored");
+
+    private final String found;
+    private final String consequence;
+
+    Correction(String found, String consequence) {
+        this.found = found;
+        this.consequence = consequence;
+    }
+
+    String remark(String file, int firstLine) {
+        return "%s has %s, first in line %d; %s.".formatted(file, found, firstLine, consequence);
+    }
+}

@@ -1,0 +1,149 @@
+package quorumbook.repl.input;
+
+import java.util.function.Consumer;
+
+/**
+ * Replaces word-processor quotes and special spaces in Java, line by line. It changes only characters that javac rejects:
+ * the contents of literals, text blocks and comments stay as they are.
+ */
+final class JavaNormalizer {
+    private static final int TEXT_BLOCK_QUOTES = 3;
+    private static final String CONTINUING_OPERATORS = "=+-*/%&|^<>?:,.";
+
+    private enum Place {
+        CODE,
+        COMMENT,
+        TEXT_BLOCK,
+        /** A text block that was opened with word-processor quotes, and so may be closed with them. */
+        CURLY_TEXT_BLOCK
+    }
+
+    private final Consumer<Correction> corrections;
+    private final StringBuilder out = new StringBuilder();
+    private Place place = Place.CODE;
+    private int brackets;
+    private char lastCode = ';';
+
+    JavaNormalizer(Consumer<Correction> corrections) {
+        this.corrections = corrections;
+    }
+
+    boolean isInCommentOrTextBlock() {
+        return place != Place.CODE;
+    }
+
+    boolean isInBrackets() {
+        return brackets > 0;
+    }
+
+    boolean endsWithOperator() {
+        return CONTINUING_OPERATORS.indexOf(lastCode) >= 0;
+    }
+
+    /** Forgets open brackets, so that one typo does not affect the inputs after it. */
+    void endInput() {
+        brackets = 0;
+        lastCode = ';';
+    }
+
+    String normalize(String line) {
+        out.setLength(0);
+        int at = 0;
+        while (at < line.length()) {
+            at = switch (place) {
+                case CODE -> inCode(line, at);
+                case COMMENT -> inComment(line, at);
+                case TEXT_BLOCK, CURLY_TEXT_BLOCK -> inTextBlock(line, at);
+            };
+        }
+        return out.toString();
+    }
+
+    /** Each of these methods writes some characters, and returns the offset after them. */
+    private int inCode(String line, int at) {
+        char next = line.charAt(at);
+        if (line.startsWith("//", at)) {
+            return copy(line, at, line.length());
+        }
+        if (line.startsWith("/*", at)) {
+            place = Place.COMMENT;
+            return copy(line, at, at + 2);
+        }
+        if (Typography.isSpecialSpace(next) || Typography.isZeroWidth(next)) {
+            corrections.accept(Correction.SPACES);
+            out.append(Typography.isZeroWidth(next) ? "" : " ");
+            return at + 1;
+        }
+        lastCode = Character.isWhitespace(next) ? lastCode : next;
+        // Unlike three quotes in a row, as in "“", the start of a text block is the last thing on its line.
+        if (line.startsWith("\"\"\"", at)
+                || (hasThreeQuotes(line, at)
+                        && Typography.withPlainSpaces(line.substring(at + TEXT_BLOCK_QUOTES))
+                                .isBlank()
+                        && next != '"')) {
+            place = next == '"' ? Place.TEXT_BLOCK : Place.CURLY_TEXT_BLOCK;
+            return quotes(line, at, TEXT_BLOCK_QUOTES);
+        }
+        if (Typography.isQuote(next)) {
+            return literal(line, at);
+        }
+        brackets = Math.max(0, brackets + ("({[".indexOf(next) >= 0 ? 1 : ")}]".indexOf(next) >= 0 ? -1 : 0));
+        return copy(line, at, at + 1);
+    }
+
+    private int inComment(String line, int at) {
+        int end = line.indexOf("*/", at);
+        place = end < 0 ? Place.COMMENT : Place.CODE;
+        return copy(line, at, end < 0 ? line.length() : end + 2);
+    }
+
+    private int inTextBlock(String line, int at) {
+        if (place == Place.TEXT_BLOCK ? line.startsWith("\"\"\"", at) : hasThreeQuotes(line, at)) {
+            place = Place.CODE;
+            return quotes(line, at, TEXT_BLOCK_QUOTES);
+        }
+        return copy(line, at, Math.min(line.length(), at + (line.charAt(at) == '\\' ? 2 : 1)));
+    }
+
+    /** A literal that begins with a plain quote ends at a word-processor quote only if the line has no plain one for it. */
+    private int literal(String line, int start) {
+        char opening = line.charAt(start);
+        char plain = Typography.plainQuote(opening);
+        int firstOfAnyKind = -1;
+        int end = -1;
+        for (int at = start + 1; at < line.length() && end < 0; at += line.charAt(at) == '\\' ? 2 : 1) {
+            if (Typography.plainQuote(line.charAt(at)) == plain) {
+                firstOfAnyKind = firstOfAnyKind < 0 ? at : firstOfAnyKind;
+                end = opening != plain || line.charAt(at) == plain ? at : -1;
+            }
+        }
+        end = end < 0 ? firstOfAnyKind : end;
+        if (end < 0) {
+            return copy(line, start, line.length());
+        }
+        return quotes(line, copy(line, quotes(line, start, 1), end), 1);
+    }
+
+    private static boolean hasThreeQuotes(String line, int at) {
+        return at + TEXT_BLOCK_QUOTES <= line.length()
+                && Typography.plainQuote(line.charAt(at)) == '"'
+                && Typography.plainQuote(line.charAt(at + 1)) == '"'
+                && Typography.plainQuote(line.charAt(at + 2)) == '"';
+    }
+
+    private int quotes(String line, int from, int count) {
+        for (int at = from; at < from + count; at++) {
+            char plain = Typography.plainQuote(line.charAt(at));
+            if (plain != line.charAt(at)) {
+                corrections.accept(Correction.QUOTES);
+            }
+            out.append(plain);
+        }
+        return from + count;
+    }
+
+    private int copy(String line, int from, int to) {
+        out.append(line, from, to);
+        return to;
+    }
+}

@@ -1,0 +1,188 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import quorumbook.repl.input.Transcript.Prompt;
+
+/** One pass over a text: removes prompts and output, and gives each other line to the normalizer of its language. */
+final class LineNormalizer {
+    /** Each further line of a command normalizes all of it again. */
+    private static final int MOST_CONTINUED_LINES = 100;
+
+    private static final Pattern CONTINUES_JAVA =
+            Pattern.compile("\\s*(?:[.+?:{]|&&|\\|\\||(?:else|catch|finally|throws)\\b)");
+    private static final Pattern PRODUCER_RECORD = Pattern.compile(">(?!\\s+" + Language.KAFKA_TOOL + ").*");
+
+    /** What a line without a prompt may be the output of. */
+    private enum Output {
+        NONE,
+        TOOL,
+        JAVA,
+        /** Lessons, hints and checks print indented commands that nobody has typed. */
+        WORKBOOK
+    }
+
+    private final List<String> lines;
+    private final Set<String> promptNames;
+    private final StringBuilder result = new StringBuilder();
+    private final Map<Correction, Integer> firstLines = new EnumMap<>(Correction.class);
+    private final JavaNormalizer java = new JavaNormalizer(this::note);
+    private Output output;
+
+    /** The number of lines taken, which is also the number of the current line. */
+    private int taken;
+
+    /** @param promptNames the names that are known to be prompts in this text */
+    LineNormalizer(String text, Set<String> promptNames) {
+        this.lines = text.lines().toList();
+        this.promptNames = new HashSet<>(promptNames);
+        this.output = promptNames.isEmpty() ? Output.NONE : Output.WORKBOOK;
+    }
+
+    Set<String> promptNames() {
+        return Set.copyOf(promptNames);
+    }
+
+    NormalizedText normalize() {
+        while (taken < lines.size()) {
+            result.append(next()).append('\n');
+        }
+        return new NormalizedText(result.toString(), firstLines);
+    }
+
+    private void note(Correction correction) {
+        firstLines.putIfAbsent(correction, taken);
+    }
+
+    private String next() {
+        if (java.isInCommentOrTextBlock()) {
+            return java.normalize(continuation());
+        }
+        String line = lines.get(taken++);
+        String plain = Typography.withPlainSpaces(line);
+        int typedFrom = Math.max(continuationPrompt(plain), prompt(plain));
+        if (typedFrom > 0) {
+            note(Correction.PROMPTS);
+            String typed = plain.substring(typedFrom);
+            Language language = Language.of(typed);
+            output = language == Language.COMMAND
+                    ? Output.WORKBOOK
+                    : language == Language.JAVA ? Output.JAVA : Output.TOOL;
+            return input(line.substring(typedFrom), typed);
+        }
+        if (output != Output.NONE && !plain.isBlank() && !continuesJava(plain)) {
+            if (!Transcript.isInput(plain) || (output == Output.WORKBOOK && plain.startsWith(" "))) {
+                note(Correction.OUTPUT);
+                return "";
+            }
+            output = plain.stripLeading().startsWith("//") ? output : Output.NONE;
+        }
+        return input(line, plain);
+    }
+
+    /** The length of the line's prompt; 0 if it has none. */
+    private int prompt(String plain) {
+        Optional<Prompt> found = Transcript.prompt(plain);
+        if (found.isEmpty()) {
+            return 0;
+        }
+        String name = found.get().name();
+        String typed = plain.substring(found.get().end());
+        boolean isInJava = java.isInBrackets() || java.endsWithOperator();
+        if (!name.isEmpty() && (isInJava ? Language.of(typed) == Language.ZK : Transcript.provesPrompt(name, typed))) {
+            promptNames.add(name);
+        }
+        boolean isPrompt = name.isEmpty()
+                ? !isInJava && followsShellPrompt(typed)
+                : promptNames.contains(name) && !(isInJava && plain.startsWith(" "));
+        return isPrompt ? found.get().end() : 0;
+    }
+
+    private boolean followsShellPrompt(String typed) {
+        return Transcript.provesPrompt("", typed)
+                || (output != Output.NONE && (typed.isEmpty() || Transcript.isInput(typed)));
+    }
+
+    private int continuationPrompt(String plain) {
+        return promptNames.isEmpty() || output == Output.NONE ? 0 : Transcript.continuationPrompt(plain);
+    }
+
+    /** Takes a line that belongs to the input before it. */
+    private String continuation() {
+        String line = lines.get(taken++);
+        return line.substring(continuationPrompt(Typography.withPlainSpaces(line)));
+    }
+
+    private boolean continuesJava(String plain) {
+        return output == Output.JAVA
+                && (java.isInBrackets()
+                        || java.endsWithOperator()
+                        || CONTINUES_JAVA.matcher(plain).lookingAt());
+    }
+
+    private String input(String line, String plain) {
+        Language language = Language.of(plain);
+        boolean isTool = language == Language.ZK || language == Language.KAFKA;
+        if (!java.isInBrackets() && plain.stripLeading().startsWith("#")) {
+            note(Correction.COMMENTS);
+            return "";
+        }
+        if (language == Language.JAVA || (java.isInBrackets() && !isTool)) {
+            return java.normalize(line);
+        }
+        java.endInput();
+        if (language == Language.ZK || language == Language.COMMAND) {
+            return CommandNormalizer.normalize(line, language, this::note);
+        }
+        boolean isZkCli = language == Language.SHELL
+                && ShellLines.of(plain).equivalent().equals(Optional.of("zk " + plain.strip()));
+        return shellCommand(line, isZkCli ? Language.ZK : language);
+    }
+
+    /** Also takes the lines after a backslash, and the here-document. */
+    private String shellCommand(String firstLine, Language language) {
+        String command = CommandNormalizer.normalize(firstLine, language, this::note);
+        int last = Math.min(lines.size(), taken + MOST_CONTINUED_LINES);
+        while (taken < last && ShellCommand.goesOn(command, command.length())) {
+            // As a whole, because a quotation may span lines.
+            command = CommandNormalizer.normalize(command + "\n" + continuation(), language, this::note);
+        }
+        Optional<String> end = ShellCommand.end(command);
+        if (end.isPresent()) {
+            return command + hereDocument(end.get());
+        }
+        return output == Output.TOOL ? withTypedRecords(command) : command;
+    }
+
+    private String hereDocument(String end) {
+        StringBuilder document = new StringBuilder();
+        String line = "";
+        while (taken < lines.size() && !line.equals(end)) {
+            line = continuation();
+            document.append('\n').append(line);
+        }
+        return document.toString();
+    }
+
+    /** In a transcript, the lines after the console producer's prompt {@code >} are its input. */
+    private String withTypedRecords(String command) {
+        List<String> records = new ArrayList<>();
+        boolean readsRecords =
+                command.contains("kafka-console-producer") && !command.contains("<") && !command.contains("|");
+        while (readsRecords
+                && taken < lines.size()
+                && PRODUCER_RECORD.matcher(lines.get(taken)).matches()) {
+            String typed = lines.get(taken++).substring(1);
+            if (!typed.isBlank() && !typed.matches(" ?\\^[CD].*")) {
+                records.add(typed);
+            }
+        }
+        return records.isEmpty() ? command : ShellCommand.typed(command, records);
+    }
+}

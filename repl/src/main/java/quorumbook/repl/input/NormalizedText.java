@@ -1,0 +1,26 @@
+package quorumbook.repl.input;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Text without what a word processor or a copy from a terminal has added to it. Quoted values, Java literals and comments, text
+ * blocks and here-documents keep their contents.
+ *
+ * @param firstLines each kind of change that was made, with the first line in which it was, counted from 1
+ */
+public record NormalizedText(String text, Map<Correction, Integer> firstLines) {
+    public NormalizedText {
+        firstLines = Collections.unmodifiableMap(new TreeMap<>(firstLines));
+    }
+
+    /** Needs no compiler, so that a submission can be described before it is run. */
+    public static NormalizedText of(String text) {
+        LineNormalizer first = new LineNormalizer(text, Set.of());
+        NormalizedText normalized = first.normalize();
+        // A later line may show that "tree>" in an earlier one was a prompt too.
+        return first.promptNames().isEmpty() ? normalized : new LineNormalizer(text, first.promptNames()).normalize();
+    }
+}

@@ -1,0 +1,47 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.NotTextException;
+
+/**
+ * A submitted file, as both {@code check} and {@code grade} take it.
+ *
+ * @param text as the learner wrote it, with {@code \n} as line end
+ * @param remarks a sentence for each assumption that reading it takes; none of them quotes the file
+ */
+public record SubmissionText(String text, List<String> remarks) {
+    public SubmissionText {
+        remarks = List.copyOf(remarks);
+    }
+
+    /**
+     * @param name what the remarks call the file
+     * @throws NotTextException also for control characters, which a terminal would execute when the text is shown
+     */
+    public static SubmissionText of(byte[] bytes, String name) throws NotTextException {
+        DecodedText decoded = DecodedText.of(bytes);
+        String text = decoded.text().replace("\r\n", "\n").replace('\r', '\n');
+        refuseControlCharacters(text);
+        List<String> remarks = new ArrayList<>();
+        if (decoded.isGuessed()) {
+            remarks.add(name + " is not UTF-8 and is read as " + decoded.encoding() + ".");
+        }
+        NormalizedText.of(text).firstLines().forEach((correction, line) -> remarks.add(correction.remark(name, line)));
+        return new SubmissionText(text, remarks);
+    }
+
+    private static void refuseControlCharacters(String text) throws NotTextException {
+        int line = 1;
+        for (int at = 0; at < text.length(); at++) {
+            char each = text.charAt(at);
+            if (each == '\n') {
+                line++;
+            } else if (Character.isISOControl(each) && each != '\t' && each != '\f') {
+                throw new NotTextException("has a control character (U+%04X) in line %d; write it as an escape"
+                        .formatted((int) each, line));
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package quorumbook.repl.input;
+
+/** The characters that word processors, web pages and input methods put in place of ASCII quotes and spaces. */
+final class Typography {
+    private static final String DOUBLE_QUOTES = "“”„‟＂";
+    private static final String SINGLE_QUOTES = "‘’‚‛＇";
+    private static final String ZERO_WIDTH = "\u200B\u2060\uFEFF";
+
+    private Typography() {}
+
+    /** The ASCII quote that the character stands for, or else the character itself. */
+    static char plainQuote(char c) {
+        return DOUBLE_QUOTES.indexOf(c) >= 0 ? '"' : SINGLE_QUOTES.indexOf(c) >= 0 ? '\'' : c;
+    }
+
+    static boolean isQuote(char c) {
+        return plainQuote(c) == '"' || plainQuote(c) == '\'';
+    }
+
+    static boolean isSpace(char c) {
+        return c == ' ' || c == '\t' || isSpecialSpace(c);
+    }
+
+    static boolean isSpecialSpace(char c) {
+        return c != ' ' && Character.getType(c) == Character.SPACE_SEPARATOR;
+    }
+
+    static boolean isZeroWidth(char c) {
+        return ZERO_WIDTH.indexOf(c) >= 0;
+    }
+
+    /** The text with plain spaces everywhere, also in quotes. Its length stays the same. */
+    static String withPlainSpaces(String text) {
+        char[] plain = text.toCharArray();
+        for (int at = 0; at < plain.length; at++) {
+            if (isSpecialSpace(plain[at]) || isZeroWidth(plain[at])) {
+                plain[at] = ' ';
+            }
+        }
+        return new String(plain);
+    }
+}
