@@ -1,5 +1,7 @@
 package quorumbook.repl.cli;
 
+import quorumbook.repl.grading.roster.Matching;
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 import quorumbook.repl.grading.intake.Handed;
@@ -12,7 +14,7 @@ import quorumbook.repl.page.Span;
 final class DryRun {
     private DryRun() {}
 
-    static Page page(Intakes intakes) {
+    static Page page(Intakes intakes, Optional<Matching> matching) {
         Page.Writing page = Page.writing();
         intakes.remarks().forEach(remark -> page.line(Span.warning(remark)));
         for (Intake intake : intakes.learners()) {
@@ -23,6 +25,11 @@ final class DryRun {
                     Span.plain(": " + found(intake)));
             intake.remarks().forEach(remark -> page.indented(4, Span.faint("    " + remark)));
         }
+        matching.ifPresent(each -> {
+            page.gap();
+            each.pairs().forEach(pair -> page.line(Span.plain(pair)));
+            each.remarks().forEach(remark -> page.line(Span.warning(remark)));
+        });
         long answers = intakes.learners().stream()
                 .flatMap(each -> each.exercises().values().stream())
                 .filter(Handed.Text.class::isInstance)

@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import quorumbook.repl.grading.roster.Matching;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,8 +157,9 @@ final class GradeCli implements Callable<Integer> {
         }
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         if (dryRun) {
-            screen.show(DryRun.page(intakes));
-            return exitCode(intakes, 0);
+            Optional<Matching> matching = roster.map(students -> Matching.of(students, intakes.learners()));
+            screen.show(DryRun.page(intakes, matching));
+            return exitCode(intakes, matching.filter(each -> !each.unmatched().isEmpty()).isPresent() ? UNKNOWN : 0);
         }
         try (Store store = Store.open(out);
                 Program program = Program.begin(folders, runtime.choice())) {

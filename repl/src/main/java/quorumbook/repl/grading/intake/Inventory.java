@@ -202,7 +202,7 @@ final class Inventory {
             return new Handed.Refused(shown + " is " + item.kind().words() + ", where a file should be.");
         }
         try {
-            String text = SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown);
+            String text = SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown, assumptions::add);
             characters += text.length();
             return Handed.Text.of(text);
         } catch (Refusal e) {

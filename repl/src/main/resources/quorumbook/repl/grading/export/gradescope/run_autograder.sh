@@ -85,7 +85,7 @@ for exercise in $exercises; do
     [ ! -d "$source/quorumbook-course" ] || course=$source/quorumbook-course
     # $options is words, by intention.
     # shellcheck disable=SC2086
-    timeout -k 10 "$left" sh "$source/quorumbook/quorumbook" grade "$work/learner" \
+    timeout -k 10 "$left" sh "$source/quorumbook/quorumbook" grade "$work/learner" --one \
         --exercise "$next" --out "$work/out" --format gradescope ${course:+--course "$course"} $options </dev/null
     code=$?
     case $code in
