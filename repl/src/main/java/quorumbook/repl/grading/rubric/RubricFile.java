@@ -44,8 +44,9 @@ final class RubricFile {
         try {
             LoadSettings settings =
                     LoadSettings.builder().setLabel(name).setUseMarks(true).build();
-            Optional<Node> root =
-                    new Compose(settings).composeString(DecodedText.read(file).text());
+            // A rubric that was copied from a web page has no-break spaces, and no id or number contains one.
+            String text = DecodedText.read(file).text().replaceAll("\\p{Zs}", " ");
+            Optional<Node> root = new Compose(settings).composeString(text);
             if (root.isEmpty()) {
                 throw new RubricException(name + ":1: the rubric is empty; it begins with points: or exercises:");
             }

@@ -108,6 +108,11 @@ class RubricFileTest {
         assertThat(Rubric.read(file, KNOWN)).usingRecursiveComparison().isEqualTo(read("points: 3"));
     }
 
+    @Test
+    void readsNoBreakSpacesAsSpaces() throws IOException {
+        assertThat(read("points:\u00a03")).usingRecursiveComparison().isEqualTo(read("points: 3"));
+    }
+
     private Rubric read(String text) throws IOException {
         return Rubric.read(Files.writeString(folder.resolve("rubric.yaml"), text), KNOWN);
     }
