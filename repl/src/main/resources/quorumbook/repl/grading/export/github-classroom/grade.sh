@@ -27,7 +27,7 @@ fi
 word=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
 echo "::stop-commands::$word"
 
-# A folder may hold a class: a second track in a repository would be a second learner's. A zip is always one learner's.
+# Only the committed answers are graded.
 handed_in=$submission
 zip=${RUNNER_TEMP:-/tmp}/learner.zip
 if [ -e "$submission/.git" ] \
@@ -37,7 +37,7 @@ fi
 
 # $options is words, by intention.
 # shellcheck disable=SC2086
-timeout -k 10 "$deadline" sh "$quorumbook/quorumbook" grade "$handed_in" \
+timeout -k 10 "$deadline" sh "$quorumbook/quorumbook" grade "$handed_in" --one \
     --exercise "$exercises" --out "$out" --format github-classroom,junit "$@" $options </dev/null
 code=$?
 echo "::$word::"
