@@ -1,12 +1,12 @@
 package quorumbook.repl.cli;
 
-import quorumbook.repl.grading.roster.Matching;
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 

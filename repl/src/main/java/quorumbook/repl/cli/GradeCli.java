@@ -1,6 +1,5 @@
 package quorumbook.repl.cli;
 
-import quorumbook.repl.grading.roster.Matching;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.run.AfterAnOutage;
@@ -159,7 +159,9 @@ final class GradeCli implements Callable<Integer> {
         if (dryRun) {
             Optional<Matching> matching = roster.map(students -> Matching.of(students, intakes.learners()));
             screen.show(DryRun.page(intakes, matching));
-            return exitCode(intakes, matching.filter(each -> !each.unmatched().isEmpty()).isPresent() ? UNKNOWN : 0);
+            return exitCode(
+                    intakes,
+                    matching.filter(each -> !each.unmatched().isEmpty()).isPresent() ? UNKNOWN : 0);
         }
         try (Store store = Store.open(out);
                 Program program = Program.begin(folders, runtime.choice())) {

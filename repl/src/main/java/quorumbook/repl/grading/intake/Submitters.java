@@ -188,7 +188,8 @@ final class Submitters {
         }
         List<Path> places = new ArrayList<>();
         for (List<Item> items : byOwner.values()) {
-            // Two archives of one name may be two people's. Each keeps its ending, except a zip, as in the first release.
+            // Two archives of one name may be two people's. Each keeps its ending, except a zip, as in the first
+            // release.
             boolean apart = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
             for (List<Item> own : apart ? items.stream().map(List::of).toList() : List.of(items)) {
                 Item first = own.get(0);

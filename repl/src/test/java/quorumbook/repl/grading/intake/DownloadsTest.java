@@ -153,7 +153,9 @@ class DownloadsTest {
         Zips.zip().with("tree.jsh", "1").at(temp.resolve("homework.zip"));
         Files.writeString(temp.resolve("homework.7z"), "7z");
 
-        assertThat(learners(Earlier.NOBODY, temp)).extracting(Intake::learner).containsExactly("homework.7z", "homework");
+        assertThat(learners(Earlier.NOBODY, temp))
+                .extracting(Intake::learner)
+                .containsExactly("homework.7z", "homework");
     }
 
     @Test
