@@ -1,6 +1,6 @@
 // Large batches for throughput. No waiting for latency.
 Map<String, Object> forThroughput() {
-    return Map.of("batch.size", 262144, "linger.ms", 20);
+    return Map.of("batch.size", 524288, "linger.ms", 20);
 }
 
 Map<String, Object> forLatency() {

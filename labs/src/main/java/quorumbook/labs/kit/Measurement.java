@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Note;
 
@@ -55,8 +56,7 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
     }
 
     /** A table of the runs, in the map's order, with a bar for one of their figures. It has no lines if there are no runs. */
-    public static List<String> chart(
-            String title, Map<String, Measurement> runs, java.util.function.ToLongFunction<Measurement> bar) {
+    public static List<String> chart(String title, Map<String, Measurement> runs, ToLongFunction<Measurement> bar) {
         if (runs.isEmpty()) {
             return List.of();
         }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -78,8 +79,11 @@ final class Benchmark implements AutoCloseable {
         return producer;
     }
 
+    /** @param recordsPerRequest the average, from the producer's own metrics */
+    record Flood(Measurement measurement, long recordsPerRequest) {}
+
     /** Sends as fast as possible. It counts acknowledgements, not calls of send, which only fill a buffer. */
-    Measurement flood(Tuning tuning) throws ExecutionException, InterruptedException {
+    Flood flood(Tuning tuning) throws ExecutionException, InterruptedException {
         AtomicLong acknowledged = new AtomicLong();
         Collection<Long> latencies = new ConcurrentLinkedDeque<>();
         KafkaProducer<byte[], byte[]> producer = open(tuning);
@@ -90,7 +94,7 @@ final class Benchmark implements AutoCloseable {
             long sent = 0;
             for (long now = begun; now - end < 0 && acknowledged.get() < MOST_RECORDS; now = System.nanoTime()) {
                 if (sent - acknowledged.get() > 50_000) {
-                    java.util.concurrent.locks.LockSupport.parkNanos(500_000);
+                    LockSupport.parkNanos(500_000);
                     continue;
                 }
                 long at = now;
@@ -106,7 +110,14 @@ final class Benchmark implements AutoCloseable {
                             }
                         });
             }
-            return Measurement.of(acknowledged.get(), Duration.ofNanos(System.nanoTime() - begun), latencies);
+            Measurement run =
+                    Measurement.of(acknowledged.get(), Duration.ofNanos(System.nanoTime() - begun), latencies);
+            return new Flood(
+                    run,
+                    producer.metrics().entrySet().stream()
+                            .filter(metric -> metric.getKey().name().equals("records-per-request-avg"))
+                            .mapToLong(metric -> ((Number) metric.getValue().metricValue()).longValue())
+                            .sum());
         } finally {
             producer.close(Duration.ZERO);
         }

@@ -37,6 +37,8 @@ public final class Throughput extends Exercise {
     private static final int ROUNDS = 3;
     private static final Note<Measurement> RUN = Measurement.note("run of ");
 
+    private static final Note<Long> PER_REQUEST = Note.number("records per request of ");
+
     private enum Producer {
         DEFAULTS,
         LEARNERS,
@@ -59,17 +61,24 @@ public final class Throughput extends Exercise {
             chosen.add(Tuning.parse(worker.call(Call.of(method).as("new java.util.TreeMap<Object, Object>({0})"))));
         }
         trial.closeWorkers();
-        trial.continueIf(chosen.stream().allMatch(tuning -> tuning.objection().isEmpty()));
+        if (chosen.stream().anyMatch(tuning -> tuning.objection().isPresent())) {
+            return;
+        }
 
         try (Benchmark benchmark = new Benchmark(trial, trial.given("events") + "-" + trial.number())) {
             trial.phase(FLOOD);
-            // Not recorded: the JIT compilers need this time.
-            benchmark.flood(Tuning.DEFAULTS);
-            benchmark.flood(Tuning.BATCHING);
+            // Not recorded: the JIT compilers need this time, most of all on new brokers.
+            for (int round = 0; round < (trial.number() == 1 ? 4 : 1); round++) {
+                benchmark.flood(Tuning.DEFAULTS);
+                benchmark.flood(round % 3 == 0 ? Tuning.BATCHING : Tuning.DEFAULTS);
+            }
+            List<Tuning> tunings = List.of(Tuning.DEFAULTS, chosen.get(0), Tuning.BATCHING);
             for (int round = 0; round < ROUNDS; round++) {
-                trial.note(RUN.of(Producer.DEFAULTS), benchmark.flood(Tuning.DEFAULTS));
-                trial.note(RUN.of(Producer.LEARNERS), benchmark.flood(chosen.get(0)));
-                trial.note(RUN.of(Producer.REFERENCE), benchmark.flood(Tuning.BATCHING));
+                for (Producer producer : Producer.values()) {
+                    Benchmark.Flood flood = benchmark.flood(tunings.get(producer.ordinal()));
+                    trial.note(RUN.of(producer), flood.measurement());
+                    trial.note(PER_REQUEST.of(producer), flood.recordsPerRequest());
+                }
             }
             trial.phase(TRICKLE);
             List<Measurement> runs = benchmark.trickle(List.of(Tuning.DEFAULTS, chosen.get(1), Tuning.IMMEDIATE));
@@ -171,12 +180,21 @@ public final class Throughput extends Exercise {
         long slow = median(phase, Producer.DEFAULTS).perSecond();
         long fast = median(phase, Producer.REFERENCE).perSecond();
         long goal = Math.round(Math.sqrt((double) slow * fast));
+        long yours = median(phase, Producer.LEARNERS).perSecond();
+        // On a fast machine the sending thread is the limit for all three, and only the size of the requests tells them
+        // apart.
+        if (fast < 2 * slow
+                && 4 * yours >= 3 * fast
+                && phase.get(PER_REQUEST.of(Producer.LEARNERS)) >= 4 * phase.get(PER_REQUEST.of(Producer.DEFAULTS))) {
+            return pass(
+                    "{0} records/s, about as many as the lab's tuned producer, in large batches",
+                    Measurement.grouped(yours));
+        }
         require(
                 fast >= 2 * slow
                         && runs(phase, Producer.DEFAULTS).get(ROUNDS - 1).perSecond() < goal
                         && runs(phase, Producer.REFERENCE).get(0).perSecond() > goal,
                 "the machine is too noisy: the runs of the defaults and of the lab's tuned producer are not clearly apart");
-        long yours = median(phase, Producer.LEARNERS).perSecond();
         if (yours >= goal) {
             return pass(
                     "{0} records/s; the goal on this machine was {1}",

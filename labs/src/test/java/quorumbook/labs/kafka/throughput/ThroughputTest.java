@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,11 +14,13 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.Trial;
 
 class ThroughputTest {
     private final Throughput lab = new Throughput();
+    private long recordsPerRequest = 2_000;
 
     /** Rates in thousands per second for three runs of the defaults, the learner and the reference; medians in ms likewise. */
     private Outcome outcome(String check, String rates, String medians) {
@@ -33,6 +36,8 @@ class ThroughputTest {
         for (int run = 0; run < each.length; run++) {
             events.add(run(producers.get(run / 3), new Measurement(1_000 * Long.parseLong(each[run]), 0, 0)));
         }
+        events.add(Note.number("records per request of DEFAULTS").event(Instant.EPOCH, 145L));
+        events.add(Note.number("records per request of LEARNERS").event(Instant.EPOCH, recordsPerRequest));
         events.add(new Event.Phase(Instant.EPOCH, "records are sent one at a time"));
         String[] millis = medians.split(" ", -1);
         for (int run = 0; run < millis.length; run++) {
@@ -64,6 +69,15 @@ class ThroughputTest {
     })
     void throughputIsJudgedAgainstTheBaselinesOfTheSameTrial(String rates, Outcome expected) {
         assertThat(outcome("throughput-is-high", rates, "7 2 2")).isEqualTo(expected);
+    }
+
+    @Test
+    void whereAllAreEquallyFastOnlyLargeBatchesPass() {
+        String rates = "600 600 600 700 700 700 750 750 750";
+
+        assertThat(outcome("throughput-is-high", rates, "7 2 2")).isEqualTo(Outcome.PASS);
+        recordsPerRequest = 145;
+        assertThat(outcome("throughput-is-high", rates, "7 2 2")).isEqualTo(Outcome.UNKNOWN);
     }
 
     @ParameterizedTest
