@@ -173,7 +173,7 @@ final class GradeCli implements Callable<Integer> {
                     roster,
                     intakes.learners(),
                     before,
-                    exercises.isEmpty() ? List.of() : Exercises.ids(wanted));
+                    NamedExercises.keep(out, store, exercises.isEmpty() ? List.of() : Exercises.ids(wanted)));
             List<String> remarks = new ArrayList<>(group.remarks());
             remarks.addAll(intakes.allRemarks());
             remarks.addAll(store.remarks());

@@ -65,6 +65,7 @@ class ThroughputTest {
         "50 50 200 60 60 60     400 400 400, UNKNOWN",
         "50 50 50  60 60 60     100 400 400, UNKNOWN",
         "50 50 50  40 40 40     80 80 80,    UNKNOWN",
+        "600 600 600 300 300 300 750 750 750, UNKNOWN",
         "50 50 50  300 300 300  400,         UNKNOWN"
     })
     void throughputIsJudgedAgainstTheBaselinesOfTheSameTrial(String rates, Outcome expected) {

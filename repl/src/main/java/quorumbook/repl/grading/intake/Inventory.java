@@ -103,7 +103,8 @@ final class Inventory {
         if (isFull()) {
             return;
         }
-        if (item.kind() == Item.Kind.FOLDER) {
+        if (item.kind() == Item.Kind.FOLDER
+                && !AnswerName.of(item.name(), "", known).isExact()) {
             folder(path, item, packed);
         } else if (item.kind() == Item.Kind.FILE && Archives.isArchive(item.name())) {
             archive(path, item, packed);
