@@ -16,9 +16,11 @@ class AnswersNeedNoCorrectionTest {
     @Test
     void theReaderChangesNoAnswerAndNoStarterFile() throws IOException {
         List<Path> files;
-        try (Stream<Path> all =
-                Stream.concat(Files.walk(Answers.FOLDER), Files.walk(Answers.HOME.resolve("lessons")))) {
-            files = all.filter(file -> file.toString().endsWith(".jsh")).toList();
+        try (Stream<Path> answers = Files.walk(Answers.FOLDER);
+                Stream<Path> lessons = Files.walk(Answers.HOME.resolve("lessons"))) {
+            files = Stream.concat(answers, lessons)
+                    .filter(file -> file.toString().endsWith(".jsh"))
+                    .toList();
         }
 
         assertThat(files).isNotEmpty();
