@@ -86,7 +86,7 @@ class PlaygroundIT extends AtADesk {
 
     private void breakAndReset() {
         outputOf("zk create /played");
-        assertThat(outputOf("/kill zk1 zk2\n/await")).contains("1 of 3 servers are no majority");
+        assertThat(outputOf("/kill zk1 zk2\n/await")).contains("1 of 3 servers are not a majority");
         outputOf("zkServer.sh start zk1\n/start zk2\n/await\n/isolate zk3\n/rejoin zk3\n/pause zk2\n/resume zk2");
         assertThat(outputOf("/cluster\n/timeline")).contains("kafka1", "killed");
         assertThat(outputOf("/stop zk1\n/reset\nzk ls /")).contains("[zookeeper]");
