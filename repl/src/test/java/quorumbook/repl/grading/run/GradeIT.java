@@ -213,6 +213,7 @@ class GradeIT {
         assertThat(graded.exitCode()).as(graded.said()).isZero();
         assertThat(out().resolve("remarks.txt")).hasContent("""
                 handed in is taken for a class in which nobody has handed in answers. If it is one learner's, add --one.
+                ana-maria: Nothing was handed in: it has no .jsh or .java file.
                 ana-maria: Handed in as 'ana maria', called ana-maria here.
                 """);
         assertThat(graded.said()).contains("remarks.txt");
