@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.store.Store;
 
-/** The exercises that runs into one output folder have named. They stay on the pages even if nobody handed them in. */
+/** The exercises given with --exercise in any run for this output folder. They stay on the pages even if nobody handed them in. */
 final class NamedExercises {
     private static final String FILE = "assigned.txt";
 

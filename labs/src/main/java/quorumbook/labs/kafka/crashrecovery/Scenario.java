@@ -125,7 +125,10 @@ final class Scenario {
         }
     }
 
-    /** The checkpoint that shows the second marker was begun after the one that showed the first, and so after every flush. */
+    /**
+     * Waits for two checkpoints in a row, each found by a marker record. The first may have been started before the last flush; the
+     * second cannot have been.
+     */
     private void awaitCheckpoints(KafkaProducer<String, String> producer, String flushed) throws Exception {
         for (int marker = 0; marker < 2; marker++) {
             long offset =

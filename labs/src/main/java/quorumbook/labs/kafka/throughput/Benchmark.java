@@ -90,9 +90,9 @@ final class Benchmark implements AutoCloseable {
         try {
             long begun = System.nanoTime();
             long end = begun + RUN.toNanos();
-            // A slow producer would queue 32 MB that nobody waits for, so the backlog is bounded too.
             long sent = 0;
             for (long now = begun; now - end < 0 && acknowledged.get() < MOST_RECORDS; now = System.nanoTime()) {
+                // Limits the backlog: a slow producer would fill its buffer with records that this run never counts.
                 if (sent - acknowledged.get() > 50_000) {
                     LockSupport.parkNanos(500_000);
                     continue;

@@ -90,7 +90,7 @@ final class Choice {
                                 "No exercise has the name of " + names(unnamed) + ". Rename it if it is an answer.")));
     }
 
-    /** Files that may be answers under another name. Beside answers, a Java class is more likely a helper, and a PDF the task. */
+    /** Files that may be answers under another name. If there are answers already, other Java classes and documents are ignored. */
     private List<Found> unnamed() {
         boolean hasAnswers = !inventory.exercises().isEmpty();
         List<Found> all = inventory.files().stream()
@@ -120,7 +120,10 @@ final class Choice {
                 : Rank.EXACT_NAME;
     }
 
-    /** Where equally good files part ways, the one that lies right there wins, and then the one in the folder that /submit writes. */
+    /**
+     * Breaks a tie. Starting at the folder that all these files share, it prefers a file directly in that folder or in its track's
+     * folder, and then a file under "submission". Otherwise it returns all of them.
+     */
     private static List<Found> outermost(List<Found> equal) {
         List<String> first = equal.get(0).path();
         int shared = 0;

@@ -36,7 +36,7 @@ record OneOrMany(Collection<String> known) {
         List<Item> own = visible.stream().filter(this::isPartOfOne).toList();
         boolean marked = inside.stream().anyMatch(child -> child.name().equals(".git") || isTrack(child));
         if (own.isEmpty() && !marked) {
-            // Nobody may vanish in another's submission: anything else that may be somebody's makes it a class.
+            // Any other folder or archive could be another learner's, so it makes this a class.
             return submitted
                     && visible.stream()
                             .filter(child -> !isSubmitted(child))

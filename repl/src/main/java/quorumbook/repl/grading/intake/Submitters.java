@@ -32,7 +32,7 @@ final class Submitters {
     /** Sorted, so that a name does not depend on the order in which the submissions were given. */
     private final Map<Path, Intake> opened = new TreeMap<>();
 
-    /** The only ones in the folders that were given beside others. */
+    /** Learners in a folder that was one of several paths and has answers of at most one learner. */
     private final Set<Path> alone = new HashSet<>();
 
     /** By site and key, from all downloads: two weeks of one learner are one submission. */
@@ -62,7 +62,7 @@ final class Submitters {
         Set<String> taken = new HashSet<>();
         uploads.forEach((id, own) -> {
             String key = earlier.keyOf(own);
-            // Two people of today never share the key of one of yesterday.
+            // If two learners match the same earlier key, the second gets a new one.
             String free = taken.add(key) ? key : Names.key(own.get(0).key());
             opened.put(
                     place(Path.of("downloads"), id),
@@ -125,7 +125,7 @@ final class Submitters {
             if (openAsDownload(given.path(), inside)) {
                 return true;
             }
-            // Among other paths a zip is a learner's own, who must not be able to pose as classmates.
+            // One of several zips may be a learner's upload, and must not create results for other learners.
             if (besideOthers || oneOrMany.isOne(inside) || !oneOrMany.shareAnExercise(visible(inside))) {
                 return false;
             }
