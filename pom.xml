@@ -5,7 +5,7 @@
 
     <groupId>org.quorumbook</groupId>
     <artifactId>quorumbook</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <packaging>pom</packaging>
     <name>Quorumbook</name>
     <description>An interactive workbook that teaches ZooKeeper and Kafka on real clusters.</description>
@@ -18,6 +18,7 @@
 
     <modules>
         <!-- Server line-ups: no code, only the jars of one kind of server, each on a class path of its own. -->
+        <module>labs/servers</module>
         <module>labs/servers/zookeeper</module>
         <module>labs/servers/kafka-4</module>
         <module>labs/servers/kafka-3</module>
@@ -32,9 +33,11 @@
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
         <!-- What the learner meets: also the tags of the images, see quorumbook.labs.cluster.config.Versions. -->
-        <zookeeper.version>3.9.5</zookeeper.version>
+        <zookeeper.version>3.9.6</zookeeper.version>
         <kafka.version>4.3.1</kafka.version>
         <kafka-zk.version>3.9.2</kafka-zk.version>
+        <!-- The ZooKeeper client that this Kafka is released with. -->
+        <kafka-zk.client.version>3.8.4</kafka-zk.client.version>
 
         <testcontainers.version>2.0.5</testcontainers.version>
         <curator.version>5.9.0</curator.version>
@@ -46,7 +49,7 @@
         <slf4j.version>2.0.17</slf4j.version>
         <!-- What Kafka's servers log with, each line-up on a class path of its own. -->
         <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
-        <log4j.version>2.25.3</log4j.version>
+        <log4j.version>2.25.5</log4j.version>
         <!-- What ZooKeeper's server needs beside its own jar, as its POM of that version says. -->
         <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
         <snappy.version>1.1.10.5</snappy.version>
@@ -421,6 +424,46 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.8.1</version>
+                    <executions>
+                        <execution>
+                            <id>list-current-jars</id>
+                            <phase>none</phase>
+                            <goals>
+                                <goal>build-classpath</goal>
+                            </goals>
+                            <configuration>
+                                <includeScope>runtime</includeScope>
+                                <prefix>**</prefix>
+                                <fileSeparator>/</fileSeparator>
+                                <pathSeparator>,</pathSeparator>
+                                <outputProperty>current.jars</outputProperty>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>3.1.0</version>
+                    <executions>
+                        <execution>
+                            <!-- After an upgrade, a lib folder would hold two versions of a library. Current jars are not
+                                 copied again, because the class-data archives depend on their timestamps. -->
+                            <id>delete-old-jars</id>
+                            <phase>none</phase>
+                            <goals>
+                                <goal>run</goal>
+                            </goals>
+                            <configuration>
+                                <target>
+                                    <delete>
+                                        <fileset dir="${lib.folder}" erroronmissingdir="false"
+                                            excludes="${current.jars},${project.build.finalName}.jar"/>
+                                    </delete>
+                                </target>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>

@@ -5,10 +5,14 @@
     <parent>
         <groupId>org.quorumbook</groupId>
         <artifactId>quorumbook</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0</version>
     </parent>
     <artifactId>quorumbook-repl</artifactId>
     <name>Quorumbook: repl</name>
+
+    <properties>
+        <lib.folder>${project.build.directory}/app/lib</lib.folder>
+    </properties>
 
     <dependencies>
         <!-- First what is asked for resources before the first prompt: a class loader opens every jar before the one that has them. -->
@@ -130,7 +134,7 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <outputDirectory>${project.build.directory}/app/lib</outputDirectory>
+                            <outputDirectory>${lib.folder}</outputDirectory>
                         </configuration>
                     </execution>
                     <execution>
@@ -147,8 +151,7 @@
                                     <version>${project.version}</version>
                                 </artifactItem>
                             </artifactItems>
-                            <overWriteSnapshots>true</overWriteSnapshots>
-                            <outputDirectory>${project.build.directory}/app/lib</outputDirectory>
+                            <outputDirectory>${lib.folder}</outputDirectory>
                         </configuration>
                     </execution>
                     <execution>
@@ -167,6 +170,10 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <id>list-current-jars</id>
+                        <phase>package</phase>
+                    </execution>
+                    <execution>
                         <id>list-dependencies</id>
                         <phase>package</phase>
                         <goals>
@@ -179,6 +186,16 @@
                             <pathSeparator>:</pathSeparator>
                             <outputFile>${project.build.directory}/app/class-path</outputFile>
                         </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>delete-old-jars</id>
+                        <phase>package</phase>
                     </execution>
                 </executions>
             </plugin>
