@@ -46,7 +46,10 @@
         <snakeyaml.version>3.0.1</snakeyaml.version>
         <jackson.version>3.2.3</jackson.version>
         <picocli.version>4.7.7</picocli.version>
-        <slf4j.version>2.0.17</slf4j.version>
+        <slf4j.version>2.0.20</slf4j.version>
+        <!-- The server and the templates of the live pages; loaded only when a page is opened. -->
+        <javalin.version>7.3.0</javalin.version>
+        <jte.version>3.2.5</jte.version>
         <!-- What Kafka's servers log with, each line-up on a class path of its own. -->
         <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
         <log4j.version>2.25.5</log4j.version>
@@ -205,6 +208,28 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.javalin</groupId>
+                <artifactId>javalin</artifactId>
+                <version>${javalin.version}</version>
+                <exclusions>
+                    <!-- Servlet annotation scanning, with CDI, JNDI and ASM, which Javalin does not use. -->
+                    <exclusion>
+                        <groupId>org.eclipse.jetty.ee10</groupId>
+                        <artifactId>jetty-ee10-annotations</artifactId>
+                    </exclusion>
+                    <!-- Testcontainers brings a newer version. -->
+                    <exclusion>
+                        <groupId>org.jetbrains</groupId>
+                        <artifactId>annotations</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>gg.jte</groupId>
+                <artifactId>jte-runtime</artifactId>
+                <version>${jte.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>
@@ -619,7 +644,7 @@
                  The compiler is forked, so that no other build needs its exports. -->
             <id>strict</id>
             <properties>
-                <errorprone>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:SystemConsoleNull:OFF -Xep:ShortCircuitBoolean:OFF -Xep:IntLongMath:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:InvalidParam:OFF -Xep:ByteBufferBackingArray:OFF -Xep:UnnecessaryLambda:OFF -XepOpt:NullAway:OnlyNullMarked=true</errorprone>
+                <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:SystemConsoleNull:OFF -Xep:ShortCircuitBoolean:OFF -Xep:IntLongMath:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:InvalidParam:OFF -Xep:ByteBufferBackingArray:OFF -Xep:UnnecessaryLambda:OFF -XepOpt:NullAway:OnlyNullMarked=true</errorprone>
             </properties>
             <build>
                 <plugins>
