@@ -37,6 +37,13 @@
             <artifactId>jspecify</artifactId>
         </dependency>
         <dependency>
+            <!-- docker-java's request class carries these annotations, and javac warns if it cannot find them. -->
+            <groupId>org.immutables</groupId>
+            <artifactId>value-annotations</artifactId>
+            <version>2.12.3</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
             <scope>test</scope>

@@ -15,6 +15,11 @@ public interface Backend {
     /** Whether it can run clusters here and now, decided in a few seconds at most, and why (not). */
     Availability availability();
 
+    /** Why {@code --runtime auto} passes it over although it is available. A learner can still ask for it by name. */
+    default Optional<String> reasonToAvoid() {
+        return Optional.empty();
+    }
+
     /** What it can do to the nodes of such a cluster. */
     Set<Capability> capabilities(ClusterSpec spec);
 

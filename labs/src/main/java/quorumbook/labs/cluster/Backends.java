@@ -33,12 +33,21 @@ public final class Backends {
      * @throws ClusterException if none can run here; the message says what was tried, why not, and the remedies
      */
     public static Chosen choose(RuntimeChoice choice) {
+        return choose(choice, all());
+    }
+
+    /** The same among these backends, in their order. */
+    public static Chosen choose(RuntimeChoice choice, List<Backend> backends) {
         List<Availability.Unavailable> refused = new ArrayList<>();
-        for (Backend backend : all()) {
+        for (Backend backend : backends) {
             if (choice != RuntimeChoice.AUTO && !choice.word().equals(backend.name())) {
                 continue;
             }
-            Availability availability = backend.availability();
+            Optional<String> avoid = choice == RuntimeChoice.AUTO ? backend.reasonToAvoid() : Optional.empty();
+            Availability availability = avoid.isPresent()
+                    ? new Availability.Unavailable(
+                            avoid.get(), "To try it anyway, use --runtime " + backend.name() + ".")
+                    : backend.availability();
             if (availability instanceof Availability.Unavailable no) {
                 refused.add(no);
                 continue;

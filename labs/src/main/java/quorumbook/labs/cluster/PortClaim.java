@@ -1,56 +1,95 @@
 package quorumbook.labs.cluster;
 
+import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.Optional;
+import java.util.Random;
 
 /**
- * Keeps a port of 127.0.0.1 for one cluster while its server is down: no other workbook on this machine takes it then. The
- * claim is the same port of 127.0.0.2 for datagrams, so that it is in no server's way, not even of one that listens at every
- * address; the kernel gives it back however the workbook ends. Where the system has no such address (macOS), every claim is
- * granted and nothing is kept.
+ * Keeps other clusters on this machine from a TCP port of 127.0.0.1, also while its server is down. The claim is a UDP socket with
+ * the same number: it is in no server's way, clients are refused as usual, and the kernel frees it however the workbook ends.
+ * Binding the TCP port itself would not do, because macOS lets a connection to a bound port time out.
  */
 public final class PortClaim implements AutoCloseable {
-    private static final String BESIDE = "127.0.0.2";
+    private static final String HOST = "127.0.0.1";
+    /** Where earlier releases put their claims, which may be running beside this one. macOS has no such address. */
+    private static final String SECOND_LOOPBACK = "127.0.0.2";
 
-    private final DatagramSocket token;
+    private static final int ATTEMPTS = 2_000;
 
-    private PortClaim(DatagramSocket token) {
-        this.token = token;
+    private final int port;
+    private final DatagramSocket socket;
+
+    private PortClaim(int port, DatagramSocket socket) {
+        this.port = port;
+        this.socket = socket;
     }
 
     /** Claims the port; empty if another cluster holds it. */
     public static Optional<PortClaim> on(int port) {
+        return on(port, SECOND_LOOPBACK);
+    }
+
+    /** Uses 127.0.0.1 on a system that does not have the preferred address. */
+    static Optional<PortClaim> on(int port, String preferredAddress) {
+        Optional<DatagramSocket> socket = bind(preferredAddress, port);
+        if (socket.isEmpty() && !hasAddress(preferredAddress)) {
+            socket = bind(HOST, port);
+        }
+        return socket.map(bound -> new PortClaim(port, bound));
+    }
+
+    /** Claims a random port of {@link PortRange#ANY} that no program uses now. */
+    public static PortClaim onFreePort(Random random) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            // Claimed first: the test below must not occupy a port on which another cluster's server is starting.
+            Optional<PortClaim> claim = on(PortRange.ANY.draw(random));
+            if (claim.isPresent() && canListen(claim.get().port)) {
+                return claim.get();
+            }
+            claim.ifPresent(PortClaim::close);
+        }
+        throw new ClusterException("No free port was found %s on %s. End programs that hold many ports, then try again."
+                .formatted(PortRange.ANY.describe(), HOST));
+    }
+
+    private static Optional<DatagramSocket> bind(String address, int port) {
         try {
-            return Optional.of(new PortClaim(new DatagramSocket(new InetSocketAddress(BESIDE, port))));
+            return Optional.of(new DatagramSocket(new InetSocketAddress(address, port)));
         } catch (BindException e) {
-            return hasAddress() ? Optional.empty() : Optional.of(new PortClaim(unbound()));
+            return Optional.empty();
         } catch (SocketException e) {
             throw new ClusterException("Cannot claim port " + port + " (" + e.getMessage() + ").", e);
         }
     }
 
-    private static DatagramSocket unbound() {
-        try {
-            return new DatagramSocket(null);
-        } catch (SocketException e) {
-            throw new ClusterException("Cannot open a socket (" + e.getMessage() + ").", e);
-        }
+    private static boolean hasAddress(String address) {
+        Optional<DatagramSocket> any = bind(address, 0);
+        any.ifPresent(DatagramSocket::close);
+        return any.isPresent();
     }
 
-    /** A port that the system chooses can always be bound there, unless there is no such address. */
-    private static boolean hasAddress() {
-        try (DatagramSocket any = new DatagramSocket(new InetSocketAddress(BESIDE, 0))) {
-            return any.isBound();
-        } catch (SocketException e) {
+    private static boolean canListen(int port) {
+        try (ServerSocket server = new ServerSocket()) {
+            // With this option, macOS would let us bind although a server listens on all addresses.
+            server.setReuseAddress(false);
+            server.bind(new InetSocketAddress(HOST, port));
+            return true;
+        } catch (IOException e) {
             return false;
         }
     }
 
+    public int port() {
+        return port;
+    }
+
     @Override
     public void close() {
-        token.close();
+        socket.close();
     }
 }

@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -59,25 +60,20 @@ public record StandardPort(NodeId node, int number) {
 
     /**
      * Occupies the port while its node is down. Clients keep reconnecting to it, and must not reach a server that the user
-     * starts meanwhile. They are refused, because the socket does not listen.
+     * starts meanwhile.
      *
      * @return what frees the port again; empty if it is in use
      */
     public Optional<Runnable> occupy() {
-        Socket socket = new Socket();
         try {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(HOST, number));
-            // Linux lets another socket listen on the port as long as this option is set on both.
-            socket.setReuseAddress(false);
-            return Optional.of(() -> close(socket));
+            Closeable blocker = PortBlocker.block(number);
+            return Optional.of(() -> close(blocker));
         } catch (IOException e) {
-            close(socket);
             return Optional.empty();
         }
     }
 
-    private static void close(Socket socket) {
+    private static void close(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {

@@ -1,51 +1,36 @@
 package quorumbook.labs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class PortClaimTest {
-    @Test
-    void aClaimedPortIsRefusedToOthersUntilItIsGivenBack() throws IOException {
-        assumeTrue(System.getProperty("os.name").startsWith("Linux"), "only Linux has 127.0.0.2 from the start");
-        int port = freePort();
-        Optional<PortClaim> first = PortClaim.on(port);
-        assertThat(first).isPresent();
-        assertThat(PortClaim.on(port)).isEmpty();
-        first.get().close();
-        Optional<PortClaim> second = PortClaim.on(port);
-        assertThat(second).isPresent();
-        second.get().close();
-    }
+    /** Reserved for documentation, so no machine has it: the situation of 127.0.0.2 on macOS. Nothing is sent to it. */
+    private static final String ABSENT_ADDRESS = "192.0.2.1";
 
     @Test
-    void theClaimLeavesThePortItselfToTheServer() throws IOException {
-        int port = freePort();
-        try (PortClaim claim = PortClaim.on(port).orElseThrow();
-                ServerSocket server = new ServerSocket()) {
-            server.bind(new InetSocketAddress("127.0.0.1", port));
-            assertThat(server.isBound()).isTrue();
+    void aPortIsClaimedOnceAlsoWithoutASecondLoopbackAddress() {
+        try (PortClaim free = PortClaim.onFreePort(new Random())) {
+            try (PortClaim first = PortClaim.on(free.port(), ABSENT_ADDRESS).orElseThrow()) {
+                assertThat(PortClaim.on(first.port(), ABSENT_ADDRESS)).isEmpty();
+            }
         }
     }
 
     @Test
-    void theClaimIsNotInTheWayOfAServerThatListensAtEveryAddress() throws IOException {
-        int port = freePort();
-        try (PortClaim claim = PortClaim.on(port).orElseThrow();
-                ServerSocket server = new ServerSocket()) {
-            server.bind(new InetSocketAddress(port));
-            assertThat(server.isBound()).isTrue();
+    void aPortOnWhichAProgramListensIsPassedOver() throws IOException {
+        long seed = new Random().nextLong();
+        int port;
+        try (PortClaim first = PortClaim.onFreePort(new Random(seed))) {
+            port = first.port();
         }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket any = new ServerSocket(0)) {
-            return any.getLocalPort();
+        try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
+                PortClaim second = PortClaim.onFreePort(new Random(seed))) {
+            assertThat(second.port()).isNotEqualTo(other.getLocalPort());
         }
     }
 }

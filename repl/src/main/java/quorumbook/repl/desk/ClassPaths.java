@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Installation;
+import quorumbook.labs.cluster.Software;
 
 /** Which of the program's jars other JVMs of ours get. */
 final class ClassPaths {
@@ -21,12 +23,12 @@ final class ClassPaths {
 
     /** The jars of the Kafka 4 line-up, which holds Kafka's tools. */
     static List<Path> kafkaTools(Path home) {
-        Path lib = home.resolve("labs/servers/kafka-4/target/lib");
+        Installation installation = new Installation(home);
+        Path lib = installation.serverJars(Software.KAFKA);
         try (Stream<Path> jars = Files.list(lib)) {
             return jars.sorted().toList();
         } catch (IOException e) {
-            throw new ClusterException(
-                    "Kafka's tools are missing (" + lib + "). Build the workbook again: mvn package", e);
+            throw new ClusterException("Kafka's tools are missing (" + lib + "). " + installation.repairAdvice(), e);
         }
     }
 

@@ -26,9 +26,13 @@ public record Places(Path home, Path data, Path state) {
 
     /** The folders of the user who runs this process. */
     public static Places ofThisUser() {
+        Path userHome = Path.of(System.getProperty("user.home"));
         return of(
                 System.getenv(),
-                Path.of(System.getProperty("user.home")),
+                // Java 17 says "?" for a user id without an account, as in many containers.
+                userHome.isAbsolute()
+                        ? userHome
+                        : named(System.getenv(), "HOME").orElse(userHome),
                 System.getProperty("os.name"),
                 Path.of(System.getProperty("quorumbook.home", "."))
                         .toAbsolutePath()

@@ -72,6 +72,11 @@ public final class ContainerBackend implements Backend {
     }
 
     @Override
+    public Optional<String> reasonToAvoid() {
+        return new Survey(address(), images()).unsupportedEngine();
+    }
+
+    @Override
     public List<Finding> examine() {
         return new Survey(address(), images()).findings();
     }
@@ -99,8 +104,7 @@ public final class ContainerBackend implements Backend {
             return true;
         }
         try {
-            Optional<EngineProbe> probe = ImageStore.probe(address());
-            return probe.isPresent() && probe.get().hasImage(toolbox());
+            return new EngineProbe(address()).hasImage(toolbox());
         } catch (IOException e) {
             return false;
         }
@@ -158,7 +162,7 @@ public final class ContainerBackend implements Backend {
     public List<String> sweep(Run run) {
         EngineAddress address = address();
         Labels labels = Labels.of(run);
-        if (!address.isHere() || !isSweepDue(address, labels, run)) {
+        if (!address.isHere() || !Sweep.isDue(new EngineProbe(address), labels, run)) {
             return List.of();
         }
         try {
@@ -168,13 +172,6 @@ public final class ContainerBackend implements Backend {
             throw new ClusterException(
                     "The Docker engine keeps containers of a workbook that died (" + e.getMessage() + ").", e);
         }
-    }
-
-    /** Whether the images are here does not matter for that. */
-    private boolean isSweepDue(EngineAddress address, Labels labels, Run run) {
-        return ImageStore.probe(address)
-                .map(probe -> Sweep.isDue(probe, labels, run))
-                .orElseGet(() -> new Survey(address, images()).engineAnswers());
     }
 
     @Override
@@ -237,7 +234,7 @@ public final class ContainerBackend implements Backend {
             EngineAddress address = address();
             connected = Optional.of(Engine.connect(address));
             if (GUARDED.compareAndSet(false, true)) {
-                ImageStore.probe(address).ifPresent(probe -> Guard.raise(probe, environment));
+                Guard.raise(new EngineProbe(address), environment);
             }
         }
         return connected.orElseThrow();

@@ -36,16 +36,20 @@ public final class Engine {
      */
     public static Engine connect(EngineAddress address) {
         try {
-            TransportConfig transport = address instanceof EngineAddress.Foreign
-                    ? DockerClientFactory.instance().getTransportConfig()
-                    : TransportConfig.builder().dockerHost(address.uri()).build();
-            return new Engine(DockerClientProviderStrategy.getClientForConfig(transport));
+            return new Engine(DockerClientProviderStrategy.getClientForConfig(transport(address)));
         } catch (RuntimeException e) {
             throw new ClusterException(
                     "Cannot connect to the Docker engine at " + address.uri() + " (" + e.getMessage()
                             + "). Start it, or use --runtime processes.",
                     e);
         }
+    }
+
+    /** For TLS, Testcontainers finds the certificates. */
+    static TransportConfig transport(EngineAddress address) {
+        return address instanceof EngineAddress.Foreign && address.uri().getHost() != null
+                ? DockerClientFactory.instance().getTransportConfig()
+                : TransportConfig.builder().dockerHost(address.uri()).build();
     }
 
     /**

@@ -1,11 +1,10 @@
 package quorumbook.labs.cluster.container;
 
+import java.io.File;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Where a Docker engine would answer, by the environment and by custom. */
@@ -17,7 +16,7 @@ public sealed interface EngineAddress {
     record UnixSocket(Path path) implements EngineAddress {
         @Override
         public URI uri() {
-            return URI.create("unix://" + path);
+            return URI.create("unix://" + path.toUri().getRawPath());
         }
     }
 
@@ -29,7 +28,7 @@ public sealed interface EngineAddress {
         }
     }
 
-    /** TLS, a named pipe: left to Testcontainers. */
+    /** TLS or a named pipe, which only a Docker client can speak to. */
     record Foreign(URI uri) implements EngineAddress {}
 
     /** Whether ports that the engine publishes on its loopback are on ours. */
@@ -42,39 +41,38 @@ public sealed interface EngineAddress {
                 || host.equals("[::1]");
     }
 
-    /** The address that the environment names, or the first custom socket that exists, or else the most customary one. */
+    /** {@code DOCKER_HOST}; else the current Docker context, if its engine is on this machine; else the first usual socket that exists. */
     static EngineAddress find(Map<String, String> environment) {
         String named = environment.getOrDefault("DOCKER_HOST", "");
         if (!named.isBlank()) {
             return parse(named.strip(), environment.containsKey("DOCKER_TLS_VERIFY"));
         }
-        Path pipe = Path.of("//./pipe/docker_engine");
-        if (System.getProperty("os.name").startsWith("Windows") && Files.exists(pipe)) {
-            return new Foreign(URI.create("npipe:////./pipe/docker_engine"));
-        }
-        List<Path> sockets = sockets(environment);
-        return new UnixSocket(sockets.stream().filter(Files::exists).findFirst().orElse(sockets.get(0)));
+        Path userHome = Path.of(System.getProperty("user.home"));
+        List<String> usual = List.of(
+                "npipe:////./pipe/docker_engine",
+                "unix:///var/run/docker.sock",
+                "unix://" + environment.getOrDefault("XDG_RUNTIME_DIR", "/var/run") + "/docker.sock",
+                "unix://" + userHome.resolve(".docker/run/docker.sock"),
+                "unix://" + userHome.resolve(".docker/desktop/docker.sock"));
+        return Stream.concat(DockerContext.host(environment, userHome).stream(), usual.stream())
+                .filter(EngineAddress::existsHere)
+                .findFirst()
+                .map(host -> parse(host, false))
+                .orElse(new UnixSocket(Path.of("/var/run/docker.sock")));
+    }
+
+    private static boolean existsHere(String host) {
+        return host.matches("(unix|npipe)://.+") && new File(host.substring(host.indexOf("://") + 3)).exists();
     }
 
     private static EngineAddress parse(String named, boolean tls) {
-        URI uri = URI.create(named);
-        if ("unix".equals(uri.getScheme())) {
-            return new UnixSocket(Path.of(uri.getPath()));
+        // Docker takes the rest as a path, which may have spaces.
+        if (named.startsWith("unix://")) {
+            return new UnixSocket(Path.of(named.substring("unix://".length())));
         }
+        URI uri = URI.create(named);
         return "tcp".equals(uri.getScheme()) && !tls && uri.getPort() > 0
                 ? new Tcp(uri.getHost(), uri.getPort())
                 : new Foreign(uri);
-    }
-
-    private static List<Path> sockets(Map<String, String> environment) {
-        Path docker = Path.of(System.getProperty("user.home"), ".docker");
-        return Stream.of(
-                        Optional.of(Path.of("/var/run/docker.sock")),
-                        Optional.ofNullable(environment.get("XDG_RUNTIME_DIR"))
-                                .map(folder -> Path.of(folder, "docker.sock")),
-                        Optional.of(docker.resolve("run").resolve("docker.sock")),
-                        Optional.of(docker.resolve("desktop").resolve("docker.sock")))
-                .flatMap(Optional::stream)
-                .toList();
     }
 }

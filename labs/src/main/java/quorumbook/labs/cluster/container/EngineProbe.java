@@ -2,37 +2,31 @@ package quorumbook.labs.cluster.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.URLEncoder;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
 
 /**
  * Asks an engine one question over its bare socket. Whether containers can be used is decided at every start of the program:
- * this takes milliseconds, loading a Docker client takes a second or more.
+ * this takes milliseconds, loading a Docker client takes a second or more. Only a named pipe or TLS needs that client.
  */
-record EngineProbe(SocketAddress address) {
-    private static final int LINE = 4096;
+record EngineProbe(EngineAddress address) {
 
     record Reply(int status, String body) {}
-
-    static EngineProbe of(EngineAddress.UnixSocket socket) {
-        return new EngineProbe(UnixDomainSocketAddress.of(socket.path()));
-    }
-
-    static EngineProbe of(EngineAddress.Tcp tcp) {
-        return new EngineProbe(new InetSocketAddress(tcp.host(), tcp.port()));
-    }
 
     /**
      * The reply to a GET.
@@ -40,10 +34,21 @@ record EngineProbe(SocketAddress address) {
      * @throws IOException if nobody answers, or not in time
      */
     Reply get(String path, Duration deadline) throws IOException {
+        if (address instanceof EngineAddress.Foreign) {
+            try (DockerHttpClient client = client()) {
+                return await(() -> exchange(client, path), deadline);
+            }
+        }
         try (SocketChannel channel = open()) {
-            // Domain sockets know no time-out: a second thread reads, and the channel is closed under it.
-            CompletableFuture<Reply> reply = new CompletableFuture<>();
-            Thread reader = new Thread(() -> exchange(channel, path, reply), "engine-probe");
+            return await(() -> exchange(channel, path), deadline);
+        }
+    }
+
+    /** Domain sockets and pipes have no timeout. A second thread reads, and the caller closes the connection under it. */
+    private static Reply await(Callable<Reply> exchange, Duration deadline) throws IOException {
+        try {
+            FutureTask<Reply> reply = new FutureTask<>(exchange);
+            Thread reader = new Thread(reply, "engine-probe");
             reader.setDaemon(true);
             reader.start();
             return reply.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
@@ -73,24 +78,40 @@ record EngineProbe(SocketAddress address) {
     }
 
     private SocketChannel open() throws IOException {
-        return SocketChannel.open(address);
+        return SocketChannel.open(
+                address instanceof EngineAddress.Tcp tcp
+                        ? new InetSocketAddress(tcp.host(), tcp.port())
+                        : UnixDomainSocketAddress.of(((EngineAddress.UnixSocket) address).path()));
     }
 
-    private static void exchange(SocketChannel channel, String path, CompletableFuture<Reply> reply) {
+    private DockerHttpClient client() throws IOException {
         try {
-            // HTTP/1.0: the reply ends where the connection ends, never in chunks.
-            String question = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n";
-            channel.write(ByteBuffer.wrap(question.getBytes(UTF_8)));
-            ByteArrayOutputStream all = new ByteArrayOutputStream();
-            ByteBuffer part = ByteBuffer.allocate(LINE);
-            while (channel.read(part) >= 0) {
-                all.write(part.array(), 0, part.position());
-                part.clear();
-            }
-            reply.complete(parse(all.toString(UTF_8)));
-        } catch (IOException e) {
-            reply.completeExceptionally(e);
+            TransportConfig transport = Engine.transport(address);
+            return new ZerodepDockerHttpClient.Builder()
+                    .dockerHost(transport.getDockerHost())
+                    .sslConfig(transport.getSslConfig())
+                    .build();
+        } catch (RuntimeException e) {
+            throw new IOException(e.getMessage(), e);
         }
+    }
+
+    private static Reply exchange(DockerHttpClient client, String path) throws IOException {
+        DockerHttpClient.Request request = DockerHttpClient.Request.builder()
+                .method(DockerHttpClient.Request.Method.GET)
+                .path(path)
+                .build();
+        try (DockerHttpClient.Response response = client.execute(request)) {
+            return new Reply(
+                    response.getStatusCode(), new String(response.getBody().readAllBytes(), UTF_8));
+        }
+    }
+
+    private static Reply exchange(SocketChannel channel, String path) throws IOException {
+        // HTTP/1.0: the reply ends where the connection ends, never in chunks.
+        String question = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n";
+        channel.write(ByteBuffer.wrap(question.getBytes(UTF_8)));
+        return parse(new String(Channels.newInputStream(channel).readAllBytes(), UTF_8));
     }
 
     private static Reply parse(String text) throws IOException {

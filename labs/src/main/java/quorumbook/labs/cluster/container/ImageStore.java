@@ -39,7 +39,7 @@ public record ImageStore(Engine engine, EngineAddress address) {
         if (here.isPresent()) {
             return here.get();
         }
-        if (!isInRegistry(image)) {
+        if (!new EngineProbe(address).canPull(image, REGISTRY_ANSWERS)) {
             throw new ClusterException(missing(image, setting));
         }
         pull(image, setting, progress);
@@ -64,20 +64,6 @@ public record ImageStore(Engine engine, EngineAddress address) {
         } catch (NotFoundException e) {
             return Optional.empty();
         }
-    }
-
-    /** Where we cannot ask, the pull itself finds out. */
-    private boolean isInRegistry(String image) {
-        return probe(address)
-                .map(probe -> probe.canPull(image, REGISTRY_ANSWERS))
-                .orElse(true);
-    }
-
-    static Optional<EngineProbe> probe(EngineAddress address) {
-        if (address instanceof EngineAddress.UnixSocket socket) {
-            return Optional.of(EngineProbe.of(socket));
-        }
-        return address instanceof EngineAddress.Tcp tcp ? Optional.of(EngineProbe.of(tcp)) : Optional.empty();
     }
 
     private void pull(String image, String setting, Progress progress) {

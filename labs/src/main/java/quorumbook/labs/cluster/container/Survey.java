@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Availability.Available;
 import quorumbook.labs.cluster.Availability.Unavailable;
-import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.Software;
@@ -84,6 +83,12 @@ public record Survey(EngineAddress address, Images images) {
         }
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding(Level.GOOD, "Docker engine", engine.words() + " at " + address.uri(), ""));
+        unsupportedEngine()
+                .ifPresent(why -> findings.add(new Finding(
+                        Level.NOTE,
+                        "Docker engine",
+                        why,
+                        "Servers run as processes unless you give --runtime containers.")));
         memory().ifPresent(findings::add);
         look().forEach((software, image) -> findings.add(finding(software, image)));
         return findings;
@@ -114,12 +119,9 @@ public record Survey(EngineAddress address, Images images) {
     }
 
     private Answer engine() {
-        Optional<EngineProbe> probe = ImageStore.probe(address);
-        if (probe.isEmpty()) {
-            return foreignEngine();
-        }
         try {
-            String version = probe.get().get("/version", ENGINE_ANSWERS).body();
+            String version =
+                    new EngineProbe(address).get("/version", ENGINE_ANSWERS).body();
             Matcher matcher = VERSION.matcher(version);
             // The platform's own version may come first; the engine's follows it.
             return new Answer(true, "Docker engine " + (matcher.find() ? matcher.group(1) : "of unknown version"));
@@ -128,29 +130,40 @@ public record Survey(EngineAddress address, Images images) {
         }
     }
 
-    private Answer foreignEngine() {
+    /** Why labs would fail on this engine, or their faults would not work. */
+    Optional<String> unsupportedEngine() {
+        if (!address.isHere()) {
+            return Optional.empty();
+        }
+        String version = reply("/version");
+        if (version.contains("\"Podman Engine\"")) {
+            // It ignores the network option that keeps an isolated server from its peers.
+            return Optional.of("the engine is Podman, which cannot isolate a server");
+        }
+        String info = version.isEmpty() ? "" : reply("/info");
+        if (info.contains("\"name=rootless\"")) {
+            // That option needs the kernel module br_netfilter, which a rootless engine cannot load.
+            return Optional.of("rootless Docker cannot create the labs' networks");
+        }
+        return info.contains("\"OSType\":\"windows\"")
+                ? Optional.of("Docker is switched to Windows containers")
+                : Optional.empty();
+    }
+
+    /** Empty text if the engine does not answer. */
+    private String reply(String path) {
         try {
-            String version = Engine.connect(address)
-                    .ask(
-                            "asking for its version",
-                            ENGINE_ANSWERS,
-                            docker -> docker.versionCmd().exec().getVersion());
-            return new Answer(true, "Docker engine " + version);
-        } catch (ClusterException e) {
-            return new Answer(false, String.valueOf(e.getMessage()));
+            return new EngineProbe(address).get(path, ENGINE_ANSWERS).body();
+        } catch (IOException e) {
+            return "";
         }
     }
 
     private Optional<Finding> memory() {
-        return ImageStore.probe(address).flatMap(probe -> {
-            try {
-                Matcher matcher =
-                        MEMORY.matcher(probe.get("/info", ENGINE_ANSWERS).body());
-                return matcher.find() ? Optional.of(memory(Long.parseLong(matcher.group(1)))) : Optional.empty();
-            } catch (IOException e) {
-                return Optional.empty();
-            }
-        });
+        return MEMORY.matcher(reply("/info"))
+                .results()
+                .findFirst()
+                .map(total -> memory(Long.parseLong(total.group(1))));
     }
 
     private static Finding memory(long bytes) {
@@ -172,19 +185,14 @@ public record Survey(EngineAddress address, Images images) {
     }
 
     private Image look(String image) {
-        Optional<EngineProbe> probe = ImageStore.probe(address);
-        if (probe.isEmpty()) {
-            return new ImageStore(Engine.connect(address), address).look(image).isPresent()
-                    ? Image.HERE
-                    : Image.PULLABLE;
-        }
+        EngineProbe probe = new EngineProbe(address);
         try {
-            if (probe.get().hasImage(image)) {
+            if (probe.hasImage(image)) {
                 return Image.HERE;
             }
         } catch (IOException e) {
             return Image.MISSING;
         }
-        return probe.get().canPull(image, REGISTRY_ANSWERS) ? Image.PULLABLE : Image.MISSING;
+        return probe.canPull(image, REGISTRY_ANSWERS) ? Image.PULLABLE : Image.MISSING;
     }
 }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
@@ -35,7 +35,7 @@ final class ArchiveTraining {
         this.run = run;
     }
 
-    void trainWhatIsMissing(Set<Software> wanted) throws IOException {
+    void trainWhatIsMissing(List<Software> wanted) throws IOException {
         Path folder = workshop.archives().folder();
         Files.createDirectories(folder);
         try (FileChannel file =

@@ -99,7 +99,6 @@ final class Node {
     }
 
     List<String> start(List<String> command) throws IOException, InterruptedException {
-        ports.release();
         Optional<Integer> taken = Eventually.look(Ports.INHERITED, ports::taken, Optional::isEmpty)
                 .last()
                 .flatMap(port -> port);

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.cluster.config.Address;
 
-/** The ports of one server, the same for its cluster's life, held for it until its first start. */
+/** The ports of one server, the same for its cluster's life. */
 final class NodePorts {
     private final List<Ports.Reserved> reserved;
     private final Address address;
@@ -68,10 +68,6 @@ final class NodePorts {
 
     void giveUp() {
         reserved.forEach(Ports.Reserved::giveUp);
-    }
-
-    void release() {
-        reserved.forEach(Ports.Reserved::release);
     }
 
     /** The first of the ports that somebody else has. */

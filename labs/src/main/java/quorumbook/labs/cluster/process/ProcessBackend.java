@@ -34,23 +34,31 @@ import quorumbook.labs.cluster.config.Versions;
 /** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
 public final class ProcessBackend implements Backend {
     static final String NAME = "processes";
+    private static final String KAFKA_ON_WINDOWS =
+            "For the Kafka lessons, start Docker Desktop before Quorumbook, or run Quorumbook in WSL 2.";
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
 
     private final Map<Path, Workshop> workshops;
     private final ClientPorts clientPorts;
+    private final String system;
 
     public ProcessBackend() {
-        this(new ConcurrentHashMap<>(), ClientPorts.RANDOM);
+        this(System.getProperty("os.name"));
     }
 
-    private ProcessBackend(Map<Path, Workshop> workshops, ClientPorts clientPorts) {
+    ProcessBackend(String system) {
+        this(new ConcurrentHashMap<>(), ClientPorts.RANDOM, system);
+    }
+
+    private ProcessBackend(Map<Path, Workshop> workshops, ClientPorts clientPorts, String system) {
         this.workshops = workshops;
         this.clientPorts = clientPorts;
+        this.system = system;
     }
 
     @Override
     public Backend onStandardPorts() {
-        return new ProcessBackend(workshops, ClientPorts.STANDARD);
+        return new ProcessBackend(workshops, ClientPorts.STANDARD, system);
     }
 
     @Override
@@ -87,6 +95,11 @@ public final class ProcessBackend implements Backend {
     }
 
     ProcessCluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
+        if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
+            throw new ClusterException(
+                    "Kafka cannot run as a process on Windows, where a broker shuts down when a topic is deleted (KAFKA-1194). "
+                            + KAFKA_ON_WINDOWS);
+        }
         progress.phase("preparing " + spec.describe());
         ClusterGround ground = workshop(run).prepare(spec, run, commands, clientPorts);
         ProcessCluster cluster = new ProcessCluster(ground, capabilities(spec), OpenClusters::remove);
@@ -104,6 +117,10 @@ public final class ProcessBackend implements Backend {
             cluster.close();
             throw e;
         }
+    }
+
+    private boolean canRun(Software software) {
+        return software == Software.ZOOKEEPER || !system.startsWith("Windows");
     }
 
     @Override
@@ -130,7 +147,8 @@ public final class ProcessBackend implements Backend {
     @Override
     public void warm(Run run, Set<Software> software) {
         try {
-            new ArchiveTraining(this, workshop(run), run).trainWhatIsMissing(software);
+            new ArchiveTraining(this, workshop(run), run)
+                    .trainWhatIsMissing(software.stream().filter(this::canRun).toList());
         } catch (IOException | ClusterException e) {
             // Nothing is lost: servers start without, more slowly.
             LOG.warn("no class-data archive was made", e);
@@ -183,6 +201,9 @@ public final class ProcessBackend implements Backend {
                 Signals.arePossible()
                         ? new Finding(Level.GOOD, "pausing servers", "by SIGSTOP", "")
                         : new Finding(Level.NOTE, "pausing servers", "not possible here", "Use --runtime containers."));
+        if (!canRun(Software.KAFKA)) {
+            findings.add(new Finding(Level.NOTE, "Kafka", "cannot run as a process on Windows", KAFKA_ON_WINDOWS));
+        }
         return findings;
     }
 

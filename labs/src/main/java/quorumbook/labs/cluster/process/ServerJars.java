@@ -7,23 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
 
 /** Where the build has laid the jars of each line-up. */
 final class ServerJars {
-    /** Set by the launcher and by the build's tests: the folder that holds {@code labs/servers}. */
-    static final String HOME = "quorumbook.home";
-
     private final Path home;
 
     ServerJars(Path home) {
         this.home = home;
     }
 
-    /** Those under the folder named by the system property {@value #HOME}, or under the working folder without it. */
     static ServerJars ofThisInstallation() {
-        return new ServerJars(Path.of(System.getProperty(HOME, "")).toAbsolutePath());
+        return new ServerJars(Installation.current().home());
     }
 
     Path home() {
@@ -64,8 +61,7 @@ final class ServerJars {
     }
 
     String remedy() {
-        return "Run `mvn package` in " + home
-                + " once with a connection to Maven Central; afterwards it works offline.";
+        return new Installation(home).repairAdvice();
     }
 
     private String absence(Software software) {
@@ -74,6 +70,6 @@ final class ServerJars {
     }
 
     private Path folder(Software software) {
-        return home.resolve(Path.of("labs", "servers", software.lineup(), "target", "lib"));
+        return new Installation(home).serverJars(software);
     }
 }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,10 +32,8 @@ class GuardIT {
     @BeforeEach
     void needsRyuk() {
         Engines.required();
-        Optional<EngineProbe> probe = ImageStore.probe(EngineAddress.find(System.getenv()));
-        Assumptions.assumeTrue(
-                probe.isPresent() && Guard.canGuard(probe.get(), AS_LAUNCHED),
-                "Ryuk's image is not here and cannot be pulled");
+        EngineProbe probe = new EngineProbe(EngineAddress.find(System.getenv()));
+        Assumptions.assumeTrue(Guard.canGuard(probe, AS_LAUNCHED), "Ryuk's image is not here and cannot be pulled");
     }
 
     @Test

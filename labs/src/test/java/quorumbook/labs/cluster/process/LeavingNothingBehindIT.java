@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Run;
 
 /** However a workbook ends, its servers end too, and another workbook's do not. */
@@ -104,7 +105,7 @@ class LeavingNothingBehindIT {
         List<String> command = List.of(
                 Child.java(),
                 "-XX:TieredStopAtLevel=1",
-                "-D" + ServerJars.HOME + "=" + System.getProperty(ServerJars.HOME),
+                "-D" + Installation.HOME + "=" + System.getProperty(Installation.HOME),
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 Workbook.class.getName(),

@@ -12,12 +12,12 @@ import quorumbook.labs.cluster.PortRange;
 
 class PortsTest {
     @Test
-    void aReservedPortIsNobodyElsesAndRefusesClients() {
+    void aReservedPortIsNotBoundSoEverySystemRefusesClients() {
         Ports.Reserved port = new Ports(new Random(1)).reserve();
-        assertThat(Ports.isFree(port.number())).isFalse();
-        assertThat(Ports.refuses(port.number())).isTrue();
-        port.release();
+
         assertThat(Ports.isFree(port.number())).isTrue();
+        assertThat(Ports.refuses(port.number())).isTrue();
+        port.giveUp();
     }
 
     @Test
@@ -69,7 +69,7 @@ class PortsTest {
         Ports.Reserved one = new Ports(new Random(7)).reserve();
         Ports.Reserved other = new Ports(new Random(7)).reserve();
         assertThat(other.number()).isNotEqualTo(one.number());
-        one.release();
-        other.release();
+        one.giveUp();
+        other.giveUp();
     }
 }

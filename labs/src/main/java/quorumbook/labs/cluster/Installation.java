@@ -1,0 +1,40 @@
+package quorumbook.labs.cluster;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The folder that Quorumbook runs from: a clone that Maven has built, or an unpacked package.
+ *
+ * @param home the folder that holds {@code lessons}
+ */
+public record Installation(Path home) {
+    /** The system property in which the launcher passes the folder. */
+    public static final String HOME = "quorumbook.home";
+
+    /** The one that this program was started from; the working folder if it was started without the launcher. */
+    public static Installation current() {
+        return new Installation(
+                Path.of(System.getProperty(HOME, "")).toAbsolutePath().normalize());
+    }
+
+    /** The launchers use the same test. */
+    private boolean isPackage() {
+        return Files.exists(home.resolve("lib/class-path"));
+    }
+
+    /** The folder with the jars of that server. */
+    public Path serverJars(Software software) {
+        return isPackage()
+                ? home.resolve("servers").resolve(software.lineup())
+                : home.resolve("labs/servers").resolve(software.lineup()).resolve("target/lib");
+    }
+
+    /** What to do if jars are missing, as a sentence. */
+    public String repairAdvice() {
+        return isPackage()
+                ? "Unpack the package again, into an empty folder."
+                : "Run `mvn package` in " + home
+                        + " once with a connection to Maven Central; afterwards it works offline.";
+    }
+}

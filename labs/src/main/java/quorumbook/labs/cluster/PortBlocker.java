@@ -1,0 +1,63 @@
+package quorumbook.labs.cluster;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+/** Occupies a TCP port of 127.0.0.1 so that no server can listen there, and makes every connection to it fail at once. */
+final class PortBlocker {
+    private static final String HOST = "127.0.0.1";
+    private static final int REFUSAL_MILLIS = 100;
+
+    private PortBlocker() {}
+
+    /** @throws IOException if the port is in use */
+    static Closeable block(int port) throws IOException {
+        Socket bound = new Socket();
+        try {
+            bound.setReuseAddress(true);
+            bound.bind(new InetSocketAddress(HOST, port));
+            // Linux lets another socket listen on the port as long as this option is set on both.
+            bound.setReuseAddress(false);
+        } catch (IOException e) {
+            bound.close();
+            throw e;
+        }
+        if (refusesAtOnce(port)) {
+            return bound;
+        }
+        bound.close();
+        return blockByResetting(port);
+    }
+
+    private static boolean refusesAtOnce(int port) {
+        try (Socket client = new Socket()) {
+            client.connect(new InetSocketAddress(HOST, port), REFUSAL_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
+    }
+
+    /** For systems such as macOS, where a connection to a port that is only bound times out. */
+    static Closeable blockByResetting(int port) throws IOException {
+        ServerSocket server = new ServerSocket(port, 0, new InetSocketAddress(HOST, port).getAddress());
+        Thread resetting = new Thread(() -> resetConnections(server), "port-blocker");
+        resetting.setDaemon(true);
+        resetting.start();
+        return server;
+    }
+
+    private static void resetConnections(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                client.setSoLinger(true, 0);
+            } catch (IOException e) {
+                // The port was freed, or the client has gone already.
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package quorumbook.labs.cluster.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.cluster.Backends;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.cluster.process.ProcessBackend;
+
+/** Which runtime is chosen for the replies of engines that are not installed here. */
+class EngineChoiceTest {
+    private static final String DOCKER = "{\"Components\":[{\"Name\":\"Engine\",\"Version\":\"28.2.2\"}]}";
+    private static final String LINUX = "{\"OSType\":\"linux\",\"SecurityOptions\":[\"name=seccomp,profile=builtin\"]}";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void anOrdinaryEngineWithTheImagesIsChosen() throws IOException {
+        Backends.Chosen chosen =
+                choose(RuntimeChoice.AUTO, Map.of("/version", DOCKER, "/info", LINUX, "/images/", "{}"));
+        assertThat(chosen.backend().name()).isEqualTo("containers");
+        assertThat(chosen.why()).isEqualTo("Docker engine 28.2.2 answers and the images are here");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"Components":[{"Name":"Podman Engine","Version":"5.4.2"}]} | {"OSType":"linux"}                    | Podman
+            {"Version":"28.2.2"}                                        | {"SecurityOptions":["name=rootless"]} | rootless
+            {"Version":"28.2.2"}                                        | {"OSType":"windows"}                  | Windows containers
+            """)
+    void anEngineThatCannotRunLabsIsUsedOnlyOnRequest(String version, String info, String reason) throws IOException {
+        Map<String, String> replies = Map.of("/version", version, "/info", info, "/images/", "{}");
+        Backends.Chosen chosen = choose(RuntimeChoice.AUTO, replies);
+        assertThat(chosen.backend().name()).isEqualTo("processes");
+        assertThat(chosen.why()).contains(reason).hasLineCount(1);
+        assertThat(choose(RuntimeChoice.CONTAINERS, replies).backend().name()).isEqualTo("containers");
+    }
+
+    @Test
+    void offlineWithoutImagesProcessesAreChosen() throws IOException {
+        Backends.Chosen chosen = choose(RuntimeChoice.AUTO, Map.of("/version", DOCKER, "/info", LINUX));
+        assertThat(chosen.backend().name()).isEqualTo("processes");
+        assertThat(chosen.why()).contains("is neither here nor can it be pulled");
+    }
+
+    /** A named pipe, as of Docker Desktop on Windows, takes this way through docker-java's transport. */
+    @ParameterizedTest
+    @CsvSource({
+        "/images/, the images are here",
+        "/distribution/, can pull",
+        "/nothing, is neither here nor can it be pulled"
+    })
+    void anEngineBehindAnotherTransportIsAskedForItsImages(String known, String expected) throws IOException {
+        Path socket = folder.resolve("pipe");
+        try (FakeEngine engine = new FakeEngine(socket, Map.of("/version", DOCKER, known, "{}"))) {
+            EngineAddress address = new EngineAddress.Foreign(URI.create("unix://" + socket));
+            Survey survey = new Survey(address, Images.configured(Map.of(), name -> Optional.empty()));
+            assertThat(survey.availability().why()).contains(expected);
+        }
+    }
+
+    private Backends.Chosen choose(RuntimeChoice choice, Map<String, String> replies) throws IOException {
+        Path socket = folder.resolve(choice.word());
+        try (FakeEngine engine = new FakeEngine(socket, replies)) {
+            return Backends.choose(
+                    choice,
+                    List.of(new ContainerBackend(Map.of("DOCKER_HOST", "unix://" + socket)), new ProcessBackend()));
+        }
+    }
+}

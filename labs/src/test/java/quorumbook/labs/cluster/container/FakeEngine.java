@@ -1,0 +1,55 @@
+package quorumbook.labs.cluster.container;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Answers GET requests on a Unix socket with fixed JSON, chosen by the start of the path. Every other path gets a 404. */
+final class FakeEngine implements AutoCloseable {
+    private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    private final Map<String, String> replies;
+
+    FakeEngine(Path socket, Map<String, String> replies) throws IOException {
+        this.replies = replies;
+        server.bind(UnixDomainSocketAddress.of(socket));
+        Thread thread = new Thread(this::serve, "fake-engine");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void serve() {
+        while (server.isOpen()) {
+            try (SocketChannel client = server.accept()) {
+                List<String> request = new BufferedReader(Channels.newReader(client, UTF_8))
+                        .lines()
+                        .takeWhile(line -> !line.isEmpty())
+                        .toList();
+                client.write(UTF_8.encode(reply(request.get(0).split(" ")[1])));
+            } catch (IOException e) {
+                // Closed by the test, or the client has gone.
+            }
+        }
+    }
+
+    private String reply(String path) {
+        Optional<String> body =
+                replies.keySet().stream().filter(path::startsWith).findFirst().map(replies::get);
+        return "HTTP/1.1 %s\r\nConnection: close\r\n\r\n%s"
+                .formatted(body.isPresent() ? "200 OK" : "404 Not Found", body.orElse("{}"));
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}
