@@ -23,6 +23,7 @@ public enum Kit {
                     new Part("course.conf.sh", "course.conf.sh"),
                     new Part("unfinished.json", "unfinished.json"),
                     new Part("earlier.jq", "earlier.jq"),
+                    Part.downloadScript(""),
                     new Part("README.md", "README.md"))),
     GITHUB_CLASSROOM(
             "github-classroom",
@@ -31,6 +32,7 @@ public enum Kit {
                     new Part("grade.sh", ".github/quorumbook/grade.sh"),
                     new Part("course.conf.sh", ".github/quorumbook/course.conf.sh"),
                     new Part("unfinished.json", ".github/quorumbook/unfinished.json"),
+                    Part.downloadScript(".github/quorumbook/"),
                     new Part("README.md", ".github/quorumbook/README.md"))),
     CLASSROOM50(
             "classroom50",
@@ -38,12 +40,14 @@ public enum Kit {
                     new Part("autograder.py", "autograder.py"),
                     new Part("course_conf.py", "course_conf.py"),
                     new Part("runtime.json", "runtime.json"),
+                    Part.downloadScript(""),
                     new Part("README.md", "README.md"))),
     CI(
             "ci",
             List.of(
                     new Part("workflow.yml", ".github/workflows/quorumbook.yml"),
                     new Part("quorumbook-ci.sh", "quorumbook-ci.sh"),
+                    Part.downloadScript(""),
                     new Part("README.md", "quorumbook-ci.md")));
 
     private final String word;
@@ -108,7 +112,7 @@ public enum Kit {
 
     /** With line ends as shells want them, also where the project was checked out with others. */
     private String text(Part part) throws IOException {
-        String name = word + "/" + part.resource();
+        String name = part.resource().equals(Part.DOWNLOAD) ? Part.DOWNLOAD : word + "/" + part.resource();
         try (InputStream in = Kit.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IOException("The program is incomplete: it has no " + name + ". Build it again.");
@@ -118,6 +122,13 @@ public enum Kit {
     }
 
     private record Part(String resource, String target) {
+        /** The one file that all kits share. */
+        static final String DOWNLOAD = "get-quorumbook.sh";
+
+        static Part downloadScript(String folder) {
+            return new Part(DOWNLOAD, folder + DOWNLOAD);
+        }
+
         boolean isScript() {
             return resource.endsWith(".sh") && !resource.startsWith("course.conf");
         }

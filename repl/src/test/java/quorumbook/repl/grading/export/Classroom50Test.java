@@ -83,6 +83,21 @@ class Classroom50Test {
         assertThat(autograde()).contains("more than 2 seconds").endsWith("exit 1");
     }
 
+    @Test
+    void aPackageIsUsedInsteadOfTheRepositoryIfItMatchesItsChecksum() throws Exception {
+        grader.handOut("classroom50", Case.FAIL);
+        String pack = "cd '%s' && tar -czf q.tar.gz copy && sha256sum q.tar.gz >q.tar.gz.sha256 && rm -rf copy";
+        assertThat(grader.run(Map.of(), "sh", "-c", pack.formatted(root))).endsWith("exit 0");
+        configure("package=\"" + root.resolve("q.tar.gz").toUri() + "\"");
+
+        assertThat(autograde()).endsWith("exit 0");
+        assertThat(root.resolve("checkout/result.json")).content().contains("333");
+
+        Files.writeString(root.resolve("q.tar.gz"), "cut short");
+        assertThat(autograde()).contains("does not match its checksum").endsWith("exit 1");
+        assertThat(root.resolve("checkout/result.json")).doesNotExist();
+    }
+
     private void configure(String lines) throws IOException {
         Path file = root.resolve("bundle/course_conf.py");
         Files.writeString(file, Files.readString(file) + lines + "\n");

@@ -14,7 +14,13 @@ jobs:
         with:
           path: course
           persist-credentials: false
+      - name: Download the package
+        if: vars.QUORUMBOOK_PACKAGE != ''
+        env:
+          PACKAGE: ${{ vars.QUORUMBOOK_PACKAGE }}
+        run: sh course/get-quorumbook.sh "$PACKAGE" quorumbook
       - uses: actions/checkout@v7
+        if: vars.QUORUMBOOK_PACKAGE == ''
         with:
           repository: ${{ vars.QUORUMBOOK_REPOSITORY }}
           # The job's own token can read no other private repository.
@@ -25,7 +31,7 @@ jobs:
         with:
           distribution: temurin
           java-version: '17'
-          cache: maven
+          cache: ${{ vars.QUORUMBOOK_PACKAGE == '' && 'maven' || '' }}
       - name: Grade
         run: sh course/quorumbook-ci.sh course/submissions quorumbook grades
       - name: Keep the results

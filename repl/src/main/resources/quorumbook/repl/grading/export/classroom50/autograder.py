@@ -41,12 +41,19 @@ def run(*command: object) -> int:
         raise NotGraded(f"grading took more than {CONF['deadline']} seconds") from None
 
 
-def grade(work: Path) -> dict:
-    if not CONF["repository"]:
-        raise NotGraded("course_conf.py does not name a repository of Quorumbook")
-    quorumbook, out = work / "quorumbook", work / "grades"
-    if run("git", "clone", "--quiet", "--depth", "1", "--", CONF["repository"], quorumbook) != 0:
+def install(folder: Path) -> None:
+    if CONF.get("package"):
+        if run("sh", HERE / "get-quorumbook.sh", CONF["package"], folder) != 0:
+            raise NotGraded("the package in course_conf.py cannot be installed; the log above says why")
+    elif not CONF["repository"]:
+        raise NotGraded("course_conf.py names neither a package nor a repository of Quorumbook")
+    elif run("git", "clone", "--quiet", "--depth", "1", "--", CONF["repository"], folder) != 0:
         raise NotGraded("the repository in course_conf.py cannot be cloned; it must be public")
+
+
+def grade(work: Path) -> dict:
+    quorumbook, out = work / "quorumbook", work / "grades"
+    install(quorumbook)
     options = list(CONF["options"])
     for option, name in (("--rubric", "rubric.yaml"), ("--course", "quorumbook-course")):
         if (HERE / name).exists() and option not in options:

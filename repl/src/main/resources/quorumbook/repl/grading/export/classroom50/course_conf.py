@@ -3,7 +3,10 @@
 # The exercises, separated by commas. `./quorumbook lab` lists all.
 exercises="zookeeper/tree,zookeeper/node-kinds"
 
-# The git URL of a public copy of Quorumbook, without its folder answers/.
+# The public URL of a Quorumbook package (.tar.gz), with its .sha256 file beside it.
+package=""
+
+# Used if package is empty: the git URL of a public copy of Quorumbook, without its folder answers/.
 repository=""
 
 # Seconds after which grading stops. Classroom 50 ends the whole job after 15 minutes.

@@ -19,7 +19,13 @@ jobs:
         with:
           path: submission
           persist-credentials: false
+      - name: Download the package
+        if: vars.QUORUMBOOK_PACKAGE != ''
+        env:
+          PACKAGE: ${{ vars.QUORUMBOOK_PACKAGE }}
+        run: sh submission/.github/quorumbook/get-quorumbook.sh "$PACKAGE" quorumbook
       - name: Quorumbook
+        if: vars.QUORUMBOOK_PACKAGE == ''
         uses: actions/checkout@v7
         with:
           repository: ${{ vars.QUORUMBOOK_REPOSITORY }}
@@ -31,7 +37,7 @@ jobs:
         with:
           distribution: temurin
           java-version: '17'
-          cache: maven
+          cache: ${{ vars.QUORUMBOOK_PACKAGE == '' && 'maven' || '' }}
       - name: Grade
         id: quorumbook # no hyphen: the reporter reads QUORUMBOOK_RESULTS
         run: sh submission/.github/quorumbook/grade.sh submission quorumbook

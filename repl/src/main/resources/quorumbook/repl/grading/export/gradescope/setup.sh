@@ -1,11 +1,19 @@
 #!/bin/sh
-# Gradescope runs this once, when it makes the autograder's image: a JDK, Maven, jq, and Quorumbook built.
+# Gradescope runs this once, when it makes the autograder's image. It installs a JDK, jq and Quorumbook.
 set -eu
+
+cd /autograder/source
+# shellcheck source=course.conf.sh
+. ./course.conf.sh
+
+tools='openjdk-17-jdk-headless jq ca-certificates curl'
+[ ! -f quorumbook/pom.xml ] || tools="$tools maven"
 
 export DEBIAN_FRONTEND=noninteractive
 apt-get update
-apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven jq ca-certificates
+# shellcheck disable=SC2086 # several words
+apt-get install -y --no-install-recommends $tools
 rm -rf /var/lib/apt/lists/*
 
-cd /autograder/source/quorumbook
-sh ./quorumbook doctor --runtime processes
+[ -d quorumbook ] || sh get-quorumbook.sh "${package:-}" quorumbook
+sh quorumbook/quorumbook doctor --runtime processes
