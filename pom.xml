@@ -553,6 +553,46 @@
             </modules>
         </profile>
         <profile>
+            <!-- mvn package -Pdist: the archives of docs/installing.md, in target. -->
+            <id>dist</id>
+            <modules>
+                <module>repl/dist</module>
+            </modules>
+            <build>
+                <plugins>
+                    <plugin>
+                        <!-- Lists each module's libraries with the licences that their POMs declare. -->
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>license-maven-plugin</artifactId>
+                        <version>2.7.1</version>
+                        <executions>
+                            <execution>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>add-third-party</goal>
+                                </goals>
+                                <configuration>
+                                    <acceptPomPackaging>true</acceptPomPackaging>
+                                    <excludedScopes>test,provided</excludedScopes>
+                                    <excludedGroups>org.quorumbook</excludedGroups>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.jreleaser</groupId>
+                        <artifactId>jreleaser-maven-plugin</artifactId>
+                        <version>1.23.0</version>
+                        <inherited>false</inherited>
+                        <configuration>
+                            <configFile>repl/dist/jreleaser.yml</configFile>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- mvn -Pcoverage test: what the tests without servers reach, in target/site/jacoco of each module. To read, no gate. -->
             <id>coverage</id>
             <build>

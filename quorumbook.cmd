@@ -1,40 +1,50 @@
 @echo off
-rem Starts the workbook on Windows: builds it when that is needed, then becomes the program. See README.md.
+rem Starts the workbook on Windows, from a clone or from a package. A clone is built first when that is needed.
 rem The archive that makes later starts quick is trained on Unix only so far.
 setlocal EnableExtensions DisableDelayedExpansion
-set "HOME_DIR=%~dp0"
-set "HOME_DIR=%HOME_DIR:~0,-1%"
+set "SCRIPT=%~f0"
+call :home "%~dp0."
 
 rem ---- a JDK
 set "JDK="
-if defined JAVA_HOME if exist "%JAVA_HOME%\bin\javac.exe" set "JDK=%JAVA_HOME%"
+if exist "%HOME_DIR%\runtime\bin\javac.exe" set "JDK=%HOME_DIR%\runtime"
+if not defined JDK if defined JAVA_HOME if exist "%JAVA_HOME%\bin\javac.exe" set "JDK=%JAVA_HOME%"
 if defined JDK goto version
-set "FOUND="
-for %%J in (javac.exe) do set "FOUND=%%~$PATH:J"
-if defined FOUND for %%D in ("%FOUND%\..\..") do set "JDK=%%~fD"
-if defined JDK goto version
->&2 echo quorumbook: no JDK 17 or newer was found in JAVA_HOME or on the PATH.
->&2 echo Get one from https://adoptium.net, set JAVA_HOME to its folder, then type quorumbook again.
-exit /b 4
+rem Oracle's javapath folder and the shims of Scoop are not inside their JDK, so java is asked.
+for /f "tokens=1,2,*" %%A in ('java -XshowSettings:properties -version 2^>^&1') do if "%%A"=="java.home" set "JDK=%%C"
+if defined JDK if exist "%JDK%\bin\javac.exe" goto version
+>&2 echo quorumbook: no JDK 17 or newer was found in JAVA_HOME or on the PATH. A JRE is not enough.
+goto install
 
 :version
 set "VERSION=0"
 for /f "usebackq tokens=1,2 delims==" %%A in ("%JDK%\release") do if "%%A"=="JAVA_VERSION" set "VERSION=%%~B"
-for /f "delims=." %%M in ("%VERSION%") do set "MAJOR=%%M"
-if %MAJOR% GEQ 17 goto home
->&2 echo quorumbook: %JDK% is Java %VERSION%; 17 or newer is needed. Get one from https://adoptium.net
+for /f "delims=.-+" %%M in ("%VERSION%") do set "MAJOR=%%M"
+if %MAJOR% GEQ 17 goto link
+>&2 echo quorumbook: "%JDK%" is Java %VERSION%; 17 or newer is needed.
+
+:install
+>&2 echo Install one with "winget install EclipseAdoptium.Temurin.21.JDK" or from https://adoptium.net.
+>&2 echo Then open a new terminal and start Quorumbook again.
 exit /b 4
 
-rem ---- the workbook: of a link to this file, Java can tell where it leads
+rem ---- sets HOME_DIR from the folder of this script, which a package has at its top and in bin
 :home
-if exist "%HOME_DIR%\pom.xml" goto options
+set "HOME_DIR=%~f1"
+if exist "%~f1\..\lib\class-path" for %%D in ("%~f1\..") do set "HOME_DIR=%%~fD"
+exit /b 0
+
+rem ---- the workbook: of a link to this file, Java can tell where it leads
+:link
+if exist "%HOME_DIR%\lessons\syllabus.yaml" goto options
 set "ASK=%TEMP%\quorumbook-link-%RANDOM%"
 echo class Link { public static void main(String[] link) throws Exception { System.out.println(java.nio.file.Path.of(link[0]).toRealPath().getParent()); } }>"%ASK%.java"
-"%JDK%\bin\java" "%ASK%.java" "%~f0" >"%ASK%.txt"
-set /p HOME_DIR=<"%ASK%.txt"
+"%JDK%\bin\java" "%ASK%.java" "%SCRIPT%" >"%ASK%.txt"
+set /p LINKED=<"%ASK%.txt"
 del "%ASK%.java" "%ASK%.txt"
-if exist "%HOME_DIR%\pom.xml" goto options
->&2 echo quorumbook: the workbook is not in %HOME_DIR%. Start quorumbook.cmd where it is, or by a link to it, not by a copy.
+call :home "%LINKED%"
+if exist "%HOME_DIR%\lessons\syllabus.yaml" goto options
+>&2 echo quorumbook: the workbook is not in "%HOME_DIR%". Start quorumbook.cmd where it is, or by a link to it, not by a copy.
 exit /b 4
 
 :options
@@ -43,7 +53,12 @@ set "OPTIONS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Xlog:all=er
 rem it would warn on the screen from 24 on
 if %MAJOR% GEQ 24 set "OPTIONS=%OPTIONS% --enable-native-access=ALL-UNNAMED"
 
+if not exist "%HOME_DIR%\lib\class-path" goto clone
+set "APP=%HOME_DIR%"
+goto run
+
 rem ---- the build
+:clone
 if not exist "%APP%\built" goto build
 "%JDK%\bin\java" %OPTIONS% "-Dquorumbook.home=%HOME_DIR%" -cp "%APP%\lib\*" quorumbook.repl.Main __built
 if not errorlevel 1 goto run
@@ -53,6 +68,8 @@ set "MAVEN="
 for %%M in (mvn.cmd) do set "MAVEN=%%~$PATH:M"
 if not defined MAVEN if defined MAVEN_HOME set "MAVEN=%MAVEN_HOME%\bin\mvn.cmd"
 if defined MAVEN if exist "%MAVEN%" goto maven
+set "MAVEN=%HOME_DIR%\mvnw.cmd"
+if exist "%MAVEN%" goto maven
 >&2 echo quorumbook: Maven is needed to build the workbook: https://maven.apache.org/download.cgi
 exit /b 4
 

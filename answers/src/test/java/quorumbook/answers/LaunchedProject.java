@@ -69,7 +69,7 @@ record LaunchedProject(Path temp, Path folder) {
     /** What the script needs of a system, without the Java and the Maven of this machine. */
     Path tools() throws IOException {
         Path tools = temp.resolve("tools");
-        for (String tool : List.of("find", "sed", "readlink", "mkdir", "cat", "date", "rm", "mv")) {
+        for (String tool : List.of("find", "sed", "readlink", "mkdir", "cat", "date", "rm", "mv", "awk", "sleep")) {
             program(tools.resolve(tool), "#!/bin/sh\nPATH=/usr/bin:/bin\nexec " + tool + " \"$@\"\n");
         }
         return tools;
@@ -91,8 +91,10 @@ record LaunchedProject(Path temp, Path folder) {
         ProcessBuilder builder = new ProcessBuilder(command).directory(temp.toFile());
         builder.environment()
                 .keySet()
-                .removeIf(name -> name.startsWith("TESTCONTAINERS_") || name.matches("(M2|MAVEN|JAVA)_HOME"));
+                .removeIf(name -> name.startsWith("TESTCONTAINERS_")
+                        || name.matches("(M2|MAVEN|JAVA|XDG_CACHE)_HOME|QUORUMBOOK_STATE"));
         builder.environment().put("PATH", jdk() + "/bin:" + temp.resolve("maven/bin") + ":/usr/bin:/bin");
+        builder.environment().put("HOMEBREW_PREFIX", temp.resolve("homebrew").toString());
         builder.environment().put("QUORUMBOOK_TRAINING", "off");
         builder.environment().putAll(environment);
         return builder.start();

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell script in a project of its own, with a JDK and a Maven that only say how they were called. */
 @DisabledOnOs(OS.WINDOWS)
@@ -186,7 +188,10 @@ class LauncherTest {
 
         assertThat(ended.status()).isEqualTo(4);
         assertThat(ended.err())
-                .contains("JAVA_HOME: " + old, "is Java 1.8.0_402; 17 or newer is needed", "apt install openjdk-17");
+                .contains(
+                        "JAVA_HOME: " + old,
+                        "is Java 1.8.0_402; 17 or newer is needed",
+                        "apt install default-jdk-headless");
     }
 
     @Test
@@ -206,13 +211,52 @@ class LauncherTest {
     }
 
     @Test
+    void asksAShimForItsJdk() throws Exception {
+        Path real = project.jdk("versions/temurin 21", "21.0.4", "jdk.jshell");
+        LaunchedProject.program(real.resolve("bin/java"), "#!/bin/sh\necho the real one\n");
+        LaunchedProject.program(temp.resolve("shims/java"), "#!/bin/sh\necho '    java.home = " + real + "' >&2\n");
+
+        assertThat(project.run(Map.of("PATH", temp.resolve("shims") + ":" + project.tools()))
+                        .out())
+                .isEqualTo("the real one\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"libexec/openjdk.jdk/Contents/Home", "libexec"})
+    void findsAJdkThatHomebrewHasNotLinked(String layout) throws Exception {
+        project.jdk("homebrew/opt/openjdk@11/" + layout, "11.0.2", "");
+        project.jdk("homebrew/opt/openjdk@21/" + layout, "21.0.4", "jdk.jshell");
+
+        assertThat(project.run(Map.of("PATH", project.tools().toString())).out())
+                .contains("21.0.4.jsa");
+    }
+
+    @Test
+    void buildsWithTheWrapperOnlyIfNoMavenIsInstalled() throws Exception {
+        LaunchedProject.program(project.folder().resolve("mvnw"), "#!/bin/sh\n: >wrapper-was-called\n");
+        project.write("pom.xml", "changed");
+        assertThat(project.run(Map.of()).status()).isZero();
+        assertThat(project.folder().resolve("wrapper-was-called")).doesNotExist();
+
+        Files.delete(project.folder().resolve("repl/target/app/built"));
+        assertThat(project.run(Map.of(
+                                "PATH",
+                                project.tools().toString(),
+                                "JAVA_HOME",
+                                project.jdk().toString()))
+                        .status())
+                .isZero();
+        assertThat(project.folder().resolve("wrapper-was-called")).exists();
+    }
+
+    @Test
     void saysHowToGetMavenWhenItIsNeeded() throws Exception {
         project.write("pom.xml", "changed");
         LaunchedProject.Ended ended = project.run(Map.of(
                 "PATH", project.tools().toString(), "JAVA_HOME", project.jdk().toString()));
 
         assertThat(ended.status()).isEqualTo(4);
-        assertThat(ended.err()).contains("there is no 'mvn' on the PATH", "apt install maven");
+        assertThat(ended.err()).contains("There is no 'mvn' on the PATH", "apt install maven");
     }
 
     @Test

@@ -20,6 +20,7 @@ final class Built {
             "lessons/pom.xml",
             "labs/pom.xml",
             "repl/pom.xml",
+            "labs/servers/pom.xml",
             "labs/servers/zookeeper/pom.xml",
             "labs/servers/kafka-4/pom.xml",
             "labs/servers/kafka-3/pom.xml",

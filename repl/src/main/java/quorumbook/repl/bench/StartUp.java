@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.repl.desk.LearnerArchive;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
 
@@ -90,7 +91,10 @@ final class StartUp implements Contest {
 
     /** The launcher leaves a mark while it trains, and if it failed. */
     private boolean isTraining() throws IOException {
-        try (Stream<Path> files = Files.list(places.home().resolve("repl/target/app"))) {
+        Path folder = LearnerArchive.ofThisStart()
+                .map(archive -> archive.place().getParent())
+                .orElse(places.home().resolve("repl/target/app"));
+        try (Stream<Path> files = Files.list(folder)) {
             return files.anyMatch(file -> file.toString().endsWith(".untrained"));
         }
     }

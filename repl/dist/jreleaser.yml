@@ -1,0 +1,42 @@
+# Publishes the archives of `mvn package -Pdist` as a GitHub release, with a Homebrew formula and a Scoop manifest.
+# The repository is the git remote "origin". docs/installing.md has the commands.
+project:
+  name: quorumbook
+  description: An interactive workbook that teaches ZooKeeper and Kafka on real clusters
+  authors:
+    - The Quorumbook contributors
+  copyright: The Quorumbook contributors
+  license: Apache-2.0
+  links:
+    homepage: 'https://{{repoHost}}/{{repoOwner}}/{{repoName}}'
+  languages:
+    java:
+      groupId: org.quorumbook
+      version: 17
+
+release:
+  github:
+    changelog:
+      external: CHANGELOG.md
+
+checksum:
+  individual: true
+
+distributions:
+  quorumbook:
+    type: JAVA_BINARY
+    executable:
+      name: quorumbook
+      windowsExtension: cmd
+    artifacts:
+      - path: target/quorumbook-{{projectVersion}}.zip
+    brew:
+      active: ALWAYS
+    scoop:
+      active: ALWAYS
+
+files:
+  globs:
+    - pattern: target/quorumbook-*{{projectVersion}}*.tar.gz
+    - pattern: target/quorumbook-student-{{projectVersion}}*.zip
+    - pattern: target/quorumbook-{{projectVersion}}-*.zip

@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+    <id>teacher</id>
+    <formats>
+        <format>zip</format>
+        <format>tar.gz</format>
+    </formats>
+    <componentDescriptors>
+        <componentDescriptor>common.xml</componentDescriptor>
+    </componentDescriptors>
+    <fileSets>
+        <fileSet>
+            <!-- For /answer, prove, and the known mistakes in a class report. -->
+            <directory>${root}/answers</directory>
+            <outputDirectory>answers</outputDirectory>
+            <includes>
+                <include>**/*.jsh</include>
+                <include>**/*.page.txt</include>
+            </includes>
+            <excludes>
+                <exclude>src/**</exclude>
+                <exclude>target/**</exclude>
+            </excludes>
+            <fileMode>0644</fileMode>
+        </fileSet>
+    </fileSets>
+</assembly>
