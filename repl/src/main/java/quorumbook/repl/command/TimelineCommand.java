@@ -10,10 +10,12 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.timeline.HtmlPage;
 import quorumbook.repl.timeline.LanePage;
+import quorumbook.repl.timeline.SummaryPage;
 import quorumbook.repl.timeline.Timeline;
 
 /** Draws the attempt as lanes, or writes it as a page for a browser. */
 final class TimelineCommand implements Command {
+    private static final String ALL = "--all";
     private static final String HTML = "--html";
 
     @Override
@@ -23,7 +25,7 @@ final class TimelineCommand implements Command {
 
     @Override
     public String usage() {
-        return "/timeline [MOMENT | --html FILE]";
+        return "/timeline [MOMENT | --all | --html FILE]";
     }
 
     @Override
@@ -33,14 +35,16 @@ final class TimelineCommand implements Command {
 
     @Override
     public String more() {
-        return "There is one column for each server, each client and you, and time runs downwards. Election votes come "
-                + "from the server logs. A failed check names a moment, and `/timeline 12` shows what happened around "
-                + "moment 12. `/timeline --html FILE` writes the timeline as a web page.";
+        return "`/timeline` shows the key moments on one screen: where a check broke, which servers were killed, stopped "
+                + "and started, who became the leader, and what you did. Each server has a column, and time runs "
+                + "downwards. Election votes come from the server logs. A failed check names a moment, and "
+                + "`/timeline 12` shows everything around moment 12. `/timeline --all` shows the whole attempt, and "
+                + "`/timeline --html FILE` writes it as a web page.";
     }
 
     @Override
     public List<String> choices(Desk desk, Words before) {
-        return before.isEmpty() ? List.of(HTML) : List.of();
+        return before.isEmpty() ? List.of(ALL, HTML) : List.of();
     }
 
     @Override
@@ -56,7 +60,10 @@ final class TimelineCommand implements Command {
         if (toFile) {
             return write(HtmlPage.of(timeline, desk.lesson().id().toString()), new Words(words.rest()).path());
         }
-        return words.isEmpty() ? Reply.done(LanePage.of(timeline)) : around(timeline, words.first());
+        if (words.first().equals(ALL)) {
+            return Reply.done(LanePage.of(timeline));
+        }
+        return words.isEmpty() ? Reply.done(SummaryPage.of(timeline)) : around(timeline, words.first());
     }
 
     private static Reply around(Timeline timeline, String word) {

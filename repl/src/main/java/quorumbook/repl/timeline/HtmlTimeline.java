@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
 public final class HtmlTimeline {
     private final Timeline timeline;
     private final Naming naming;
+    private final Drawing drawing;
 
     /**
      * @param prefix what the ids in it begin with, so that no other timeline on the page has the same; may be empty
@@ -27,6 +30,7 @@ public final class HtmlTimeline {
     public HtmlTimeline(Timeline timeline, String prefix, String what) {
         this.timeline = timeline;
         this.naming = new Naming(prefix, what);
+        this.drawing = new Drawing(timeline, naming);
     }
 
     /** What its pieces need of CSS, once on a page; the colours it defines are for the page around it too. */
@@ -50,32 +54,18 @@ public final class HtmlTimeline {
                 : LanePage.seconds(timeline.since(timeline.moments().get(count - 1)));
         return count + (count == 1 ? " moment" : " moments") + " in " + length + ", from "
                 + timeline.begin().truncatedTo(ChronoUnit.SECONDS)
-                + ". Time runs to the right; long pauses are folded. The same is in the list below the picture.";
+                + ". The picture has the key moments, and the list below it has all.";
     }
 
-    /** The lanes, their names beside them. */
+    /** The key moments in their lanes, each with its label. */
     public String picture() {
-        StringBuilder html =
-                new StringBuilder("<div class=\"picture\">\n<ol class=\"names\" aria-hidden=\"true\"><li></li>");
-        for (Lane lane : timeline.lanes()) {
-            html.append("<li>")
-                    .append(escaped(lane.name()))
-                    .append("<small>")
-                    .append(lane.kind().words())
-                    .append("</small></li>");
-        }
-        return html.append("</ol>\n<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"")
-                .append(escaped(naming.what()))
-                .append(", a picture that scrolls\">\n")
-                .append(Drawing.svg(timeline, naming))
-                .append("</div>\n</div>\n")
-                .toString();
+        return drawing.html();
     }
 
-    /** What the signs mean that are in the picture. */
+    /** What the signs and lines in the picture mean. */
     public String legend() {
         Set<Sign> signs = EnumSet.noneOf(Sign.class);
-        timeline.moments().forEach(moment -> moment.marks().forEach(mark -> signs.add(mark.sign())));
+        drawing.rows().forEach(row -> row.marks().forEach(mark -> signs.add(mark.sign())));
         StringBuilder html = new StringBuilder("<ul class=\"legend\">\n");
         for (Sign sign : signs) {
             html.append("<li><b aria-hidden=\"true\">")
@@ -84,27 +74,46 @@ public final class HtmlTimeline {
                     .append(escaped(sign.words()))
                     .append("</li>\n");
         }
+        html.append("</ul>\n<ul class=\"legend\">\n");
+        drawing.states().stream()
+                .filter(state -> state != State.IS_THERE)
+                .forEach(state -> html.append(sample(Drawing.cssClass(state), state.words())));
+        if (timeline.troubles().stream().anyMatch(trouble -> !trouble.lanes().isEmpty())) {
+            html.append(sample("band", "a fault is in effect"));
+        }
         return html.append("</ul>").toString();
+    }
+
+    private static String sample(String cssClass, String words) {
+        return "<li><svg aria-hidden=\"true\"><line class=\"%s\" x1=\"50%%\" x2=\"50%%\" y2=\"100%%\"/></svg> %s</li>\n"
+                .formatted(cssClass, words);
     }
 
     /** Every moment in words. */
     public String moments() {
-        StringBuilder html =
-                new StringBuilder("<div class=\"tables\"><table>\n<caption>In the order of time; a number leads to its "
-                        + "mark in the picture.</caption>\n<thead><tr><th scope=\"col\" class=\"number\">Moment</th>"
+        StringBuilder html = new StringBuilder(
+                "<div class=\"tables\"><table>\n<caption>In the order of time; a linked number leads to its "
+                        + "row in the picture.</caption>\n<thead><tr><th scope=\"col\" class=\"number\">Moment</th>"
                         + "<th scope=\"col\" class=\"number\">Time</th><th scope=\"col\">Where</th>"
                         + "<th scope=\"col\">What happened</th></tr></thead>\n<tbody>\n");
-        timeline.moments().forEach(moment -> moment(html, moment));
+        Map<Integer, String> rowIds = new HashMap<>();
+        for (SummaryRow row : drawing.rows()) {
+            row.moments().forEach(moment -> rowIds.put(moment.number(), naming.mark(row.first())));
+        }
+        timeline.moments().forEach(moment -> moment(html, moment, rowIds));
         return html.append("</tbody>\n</table></div>").toString();
     }
 
-    private void moment(StringBuilder html, Moment moment) {
+    private void moment(StringBuilder html, Moment moment, Map<Integer, String> rowIds) {
+        String rowId = rowIds.get(moment.number());
+        String number = rowId == null
+                ? Integer.toString(moment.number())
+                : "<a href=\"#%s\">%d</a>".formatted(rowId, moment.number());
         String lanes = moment.marks().stream()
                 .map(mark -> mark.lane().name())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        html.append("<tr id=\"%s\"><th scope=\"row\" class=\"number\"><a href=\"#%s\">%d</a></th>"
-                        .formatted(naming.row(moment), naming.mark(moment), moment.number()))
+        html.append("<tr id=\"%s\"><th scope=\"row\" class=\"number\">%s</th>".formatted(naming.row(moment), number))
                 .append("<td class=\"number\">")
                 .append(LanePage.seconds(timeline.since(moment)))
                 .append("</td><td>")

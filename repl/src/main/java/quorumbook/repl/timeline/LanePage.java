@@ -21,22 +21,14 @@ public final class LanePage {
     private static final Duration LONG = Duration.ofSeconds(3);
     private static final int TOGETHER = 4;
     private static final int AROUND = 7;
-    private static final String MARGIN = " ";
-    private static final String BROKEN = "✗";
     private static final int LEGEND_COLUMNS = 78;
 
     private final Timeline timeline;
-    private final int pitch;
-    private final int numberColumns;
-    private final int timeColumns;
+    private final LaneCells cells;
 
     private LanePage(Timeline timeline) {
         this.timeline = timeline;
-        this.pitch = timeline.lanes().size() <= 4 ? 3 : 2;
-        List<Moment> moments = timeline.moments();
-        this.numberColumns = Math.max(2, Integer.toString(moments.size()).length());
-        this.timeColumns =
-                moments.isEmpty() ? 0 : time(moments.get(moments.size() - 1)).length();
+        this.cells = new LaneCells(timeline, timeline.lanes().size() <= 4 ? 3 : 2);
     }
 
     /** All of it. */
@@ -48,7 +40,7 @@ public final class LanePage {
     public static Page around(Timeline timeline, int number) {
         int first = Math.max(1, number - AROUND);
         int last = Math.min(timeline.moments().size(), number + AROUND);
-        return new LanePage(timeline).page(first, last, number);
+        return new LanePage(timeline).page(first, last, number).then(NearbyActions.outside(timeline, first, last));
     }
 
     private Page page(int first, int last, int pointed) {
@@ -83,7 +75,7 @@ public final class LanePage {
             List<Span> picture = new ArrayList<>();
             picture.add(Span.plain(blank()));
             for (Lane lane : lanes.subList(0, named)) {
-                picture.add(line(lane, first - 1));
+                picture.add(cells.line(lane, first - 1));
             }
             picture.add(Span.strong(lanes.get(named).name()));
             rows.add(drawing(picture));
@@ -92,7 +84,7 @@ public final class LanePage {
     }
 
     private String blank() {
-        return " ".repeat(numberColumns + timeColumns + 4) + MARGIN;
+        return " ".repeat(cells.indent());
     }
 
     private static Part.LaneRow drawing(List<Span> picture) {
@@ -104,10 +96,7 @@ public final class LanePage {
         List<Span> text = new ArrayList<>();
         text.add(new Span(isPointed ? Tone.STRONG : Tone.PLAIN, moment.words()));
         moment.broken().forEach(claim -> text.add(Span.bad(". Broken here: " + claim)));
-        String number = Integer.toString(moment.number());
-        List<Span> lead = new ArrayList<>();
-        lead.add(new Span(isPointed ? Tone.STRONG : Tone.FAINT, padded(number, numberColumns)));
-        lead.add(new Span(isPointed ? Tone.STRONG : Tone.FAINT, "  " + padded(time(moment), timeColumns) + "  "));
+        List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);
         return new Part.LaneRow(lead, picture(List.of(moment)), below(moment.number()), text);
     }
 
@@ -119,16 +108,10 @@ public final class LanePage {
                 .map(mark -> mark.lane().name())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        List<Span> lead = List.of(
-                Span.faint(padded(Integer.toString(first.number()), numberColumns)),
-                Span.faint("  " + padded(time(first), timeColumns) + "  "));
+        List<Span> lead = cells.lead(first, Tone.FAINT);
         String words = group.size() + " operations of " + clients + " acknowledged (" + first.number() + " to "
                 + last.number() + "), the last: " + last.words();
         return new Part.LaneRow(lead, picture(group), below(last.number()), List.of(Span.plain(words)));
-    }
-
-    private static String padded(String text, int columns) {
-        return " ".repeat(Math.max(0, columns - text.length())) + text;
     }
 
     /** A row that stands for time in which nothing happened. */
@@ -149,65 +132,26 @@ public final class LanePage {
     }
 
     private List<Span> picture(List<Moment> moments) {
-        int before = moments.get(0).number() - 1;
-        boolean broken = moments.stream().anyMatch(moment -> !moment.broken().isEmpty());
-        List<Span> picture = new ArrayList<>();
-        picture.add(broken ? Span.bad(BROKEN) : Span.plain(MARGIN));
+        Moment first = moments.get(0);
+        List<Span> picture = new ArrayList<>(List.of(LaneCells.margin(first)));
         for (Lane lane : timeline.lanes()) {
             Optional<Mark> mark = moments.stream()
-                    .flatMap(moment -> moment.marks().stream())
-                    .filter(each -> each.lane().equals(lane))
+                    .flatMap(moment -> moment.markIn(lane).stream())
                     .findFirst();
-            picture.add(mark.map(each -> new Span(broken ? Tone.BAD : tone(each.sign()), cell(each.glyph())))
-                    .orElseGet(() -> line(lane, before)));
+            picture.add(
+                    mark.map(each -> cells.mark(each, first)).orElseGet(() -> cells.line(lane, first.number() - 1)));
         }
         return picture;
     }
 
     private List<Span> below(int number) {
-        List<Span> below = new ArrayList<>(List.of(Span.plain(MARGIN)));
+        List<Span> below = new ArrayList<>(List.of(Span.plain(" ")));
         below.addAll(lines(number));
         return below;
     }
 
     private List<Span> lines(int number) {
-        return timeline.lanes().stream().map(lane -> line(lane, number)).toList();
-    }
-
-    /** A lane between the moment of that number and the next. */
-    private Span line(Lane lane, int number) {
-        Optional<State> state = timeline.state(lane, number);
-        if (state.isEmpty()) {
-            return Span.plain(cell(' '));
-        }
-        if (timeline.isTroubled(lane, number)) {
-            return Span.bad(cell('╏'));
-        }
-        return switch (state.get()) {
-            case LEADS -> Span.strong(cell('┃'));
-            case HOLDS -> Span.good(cell('┃'));
-            case SERVES, RUNS -> Span.plain(cell('│'));
-            case IS_THERE -> Span.faint(cell('│'));
-            case LOOKS, WAITS, SILENT -> Span.warning(cell('┊'));
-            case PAUSED, ISOLATED -> Span.warning(cell('╎'));
-            case DOWN, GONE -> Span.plain(cell(' '));
-        };
-    }
-
-    private String cell(char glyph) {
-        return glyph + " ".repeat(pitch - 1);
-    }
-
-    private static Tone tone(Sign sign) {
-        return switch (sign) {
-            case LEADS -> Tone.STRONG;
-            case VOTES, SESSION, SEALED, TYPED -> Tone.CODE;
-            case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> Tone.GOOD;
-            case DOWN, FAULT, GONE, UNPROVED, LOST -> Tone.BAD;
-            case LOOKS, SILENT, PAUSED, ISOLATED, REFUSED, UNKNOWN, WAITS -> Tone.WARNING;
-            case SEEN -> Tone.FAINT;
-            default -> Tone.PLAIN;
-        };
+        return timeline.lanes().stream().map(lane -> cells.line(lane, number)).toList();
     }
 
     /** What the drawn characters mean, those that are there. */
@@ -226,10 +170,6 @@ public final class LanePage {
         }
         rows.add(drawing(List.of(Span.faint(line.toString()))));
         return rows;
-    }
-
-    private String time(Moment moment) {
-        return seconds(timeline.since(moment));
     }
 
     static String seconds(Duration time) {

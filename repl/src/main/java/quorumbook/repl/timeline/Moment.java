@@ -2,6 +2,7 @@ package quorumbook.repl.timeline;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.history.Event;
 
@@ -20,7 +21,21 @@ public record Moment(int number, Instant at, List<Mark> marks, List<Event> event
     }
 
     public String words() {
-        return marks.stream().map(Mark::words).collect(Collectors.joining("; "));
+        return marks.stream().map(Mark::words).filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
+    }
+
+    /** The sign of the first mark. Only an observation of several servers has different signs. */
+    Sign sign() {
+        return marks.get(0).sign();
+    }
+
+    Optional<Mark> markIn(Lane lane) {
+        return marks.stream().filter(mark -> mark.lane().equals(lane)).findFirst();
+    }
+
+    /** How many operations ended here; more than one only in a folded timeline. */
+    int operations() {
+        return (int) events.stream().filter(Event.Ended.class::isInstance).count();
     }
 
     /** Whether nothing happened but that an operation was acknowledged, as it should. */

@@ -11,7 +11,7 @@ record Naming(String prefix, String what) {
         return prefix + name;
     }
 
-    /** The id of a moment's marks in the picture. */
+    /** The id of a moment's row in the picture. */
     String mark(Moment moment) {
         return id("p" + moment.number());
     }

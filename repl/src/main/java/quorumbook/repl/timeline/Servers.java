@@ -81,11 +81,11 @@ final class Servers {
             stretches.begin(lane, State.LOOKS);
         }
         roles.put(vote.server(), Role.LOOKING);
-        return Mark.vote(
-                lane,
-                vote.leader(),
-                vote.server() + " votes for zk" + vote.leader() + ": epoch " + vote.epoch() + ", zxid " + vote.zxid()
-                        + ", round " + vote.round());
+        return Mark.vote(lane, vote.leader(), vote(vote) + ", round " + vote.round());
+    }
+
+    static String vote(Event.Voted vote) {
+        return vote.server() + " votes for zk" + vote.leader() + ": epoch " + vote.epoch() + ", zxid " + vote.zxid();
     }
 
     private Mark led(Event.Led led) {

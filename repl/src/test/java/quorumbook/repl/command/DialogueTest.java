@@ -127,7 +127,7 @@ class DialogueTest extends AtADesk {
 
     @ParameterizedTest
     @CsvSource({
-        "'/timeline ', --html",
+        "'/timeline ', --all --html",
         "'kafka-metadata-quorum ', add-controller describe remove-controller",
         "'kafka-metadata-quorum des', describe",
         "'kafka-metadata-quorum describe --st', --status",

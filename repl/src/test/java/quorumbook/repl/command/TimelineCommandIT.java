@@ -17,7 +17,10 @@ class TimelineCommandIT extends AtADesk {
         dialogue.submit("/start zk1");
 
         assertThat(dialogue.submit("/timeline")).isEqualTo(Turn.DONE);
-        assertThat(screen.text()).contains("you typed /start zk1", "zk1 started");
+        assertThat(screen.text()).contains("zk1 started");
+
+        assertThat(dialogue.submit("/timeline --all")).isEqualTo(Turn.DONE);
+        assertThat(screen.text()).contains("you typed /start zk1");
 
         Path page = folder.resolve("attempt.html");
         assertThat(dialogue.submit("/timeline --html " + page)).isEqualTo(Turn.DONE);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
@@ -73,6 +74,38 @@ public final class Story {
         story.after(20).add(at -> new Event.Acquired(at, "bob", "/lock"));
         story.after(20).add(at -> new Event.Released(at, "bob", "/lock"));
         return story.after(5).add(at -> new Event.ZnodeChanged(at, "/lock", 0x100000008L, Event.Change.DELETED));
+    }
+
+    /** Five servers elect zk3. Two are stopped and miss a write, zk3 is killed, and zk2 wins the second election. */
+    static Story ofTwoElections() {
+        Story story = new Story().command("/start", "started", 1, 2, 3);
+        story.after(900).vote(1, 1).vote(2, 2).vote(3, 3).after(9).vote(1, 3).vote(2, 3);
+        story.after(200).led(3, 1).command("/start", "started", 4, 5);
+        story.after(900).seen(Role.FOLLOWER, Role.FOLLOWER, Role.LEADER, Role.FOLLOWER, Role.FOLLOWER);
+        for (int write = 0; write < 6; write++) {
+            story.after(100).typed("zk set /ledger " + write);
+        }
+        story.command("/stop", "stopped", 4, 5).after(100).typed("zk set /ledger news");
+        story.after(100).add(at -> new Event.Predicted(at, "next-leader", "1", Map.of()));
+        for (int note = 0; note < 10; note++) {
+            story.after(10).typed("/cluster");
+        }
+        story.command("/kill", "killed", 3).command("/start", "started", 4);
+        story.after(20).vote(1, 1).vote(2, 2).after(9).vote(1, 2);
+        return story.after(900).vote(4, 4).vote(4, 2).after(200).led(2, 2);
+    }
+
+    /** The learner types a command, and it takes effect on each server. */
+    Story command(String name, String verb, int... servers) {
+        after(100)
+                .typed(name
+                        + Arrays.stream(servers)
+                                .mapToObj(server -> " zk" + server)
+                                .collect(Collectors.joining()));
+        for (int server : servers) {
+            after(20).add(at -> done(at, server, verb));
+        }
+        return this;
     }
 
     public Story after(long millis) {

@@ -52,17 +52,42 @@ class TimelineInBrowserIT {
         browser.open(page, DESK);
         browser.picture(PICTURES.resolve("timeline-" + scheme + ".png"));
 
-        assertThat(number("document.querySelectorAll('.names li:not(:first-child)').length"))
-                .isEqualTo(timeline.lanes().size());
-        assertThat(number("document.querySelectorAll('svg .mark').length"))
-                .isEqualTo(timeline.moments().stream()
-                        .mapToInt(moment -> moment.marks().size())
-                        .sum());
+        assertThat(texts(".names > span")).containsExactly("zk1", "zk2", "zk3", "worker 1", "you", "workbook");
+        assertThat(texts(".key-moments > li:has(.mark) .mark-label"))
+                .hasSize(number("document.querySelectorAll('.key-moments > li').length"))
+                .contains("zk2 crashed", "zk3 leads in epoch 2", "you locked in an answer: next-leader = zk1 <b>");
         assertThat(browser.value(INVISIBLE)).as("marks that cannot be seen").isEmpty();
         assertThat(browser.value(contrasts()))
                 .allSatisfy(contrast -> assertThat(contrast.get("ratio").asDouble())
                         .as("%s in %s", contrast, scheme)
                         .isGreaterThanOrEqualTo(4.5));
+    }
+
+    @Test
+    void bothElectionsAndTheLearnersLinesAreOnTheFirstScreen() throws Exception {
+        open(Story.ofTwoElections(), DESK);
+        browser.picture(PICTURES.resolve("two-elections.png"));
+
+        assertThat(texts(".mark-label"))
+                .contains("zk3 leads in epoch 1", "you typed zk set /ledger 0", "zk3 killed", "zk2 leads in epoch 2");
+        assertThat(number("Math.ceil(document.querySelector('.picture').getBoundingClientRect().bottom)"))
+                .isLessThanOrEqualTo(900);
+        assertThat(browser.value(OUTSIDE)).isEmpty();
+    }
+
+    @Test
+    void manyLanesAndLongLabelsNeedNoSidewaysScrolling() throws Exception {
+        Story story = Story.ofTwoElections().after(1).typed("x".repeat(300));
+        for (int client = 0; client < 30; client++) {
+            story.after(1).acknowledged("a client with a long name " + client, "/a", "1", client);
+        }
+        for (Map<String, ?> window : List.of(DESK, PHONE)) {
+            open(story, window);
+
+            assertThat(browser.value(OUTSIDE)).isEmpty();
+            assertThat(number("document.documentElement.scrollWidth"))
+                    .isLessThanOrEqualTo(number("document.documentElement.clientWidth"));
+        }
     }
 
     @Test
@@ -81,6 +106,7 @@ class TimelineInBrowserIT {
     void thePageDoesNotFetchAnythingAndComplainsOfNothing() throws Exception {
         browser.open(page, DESK);
         assertThat(browser.heard("Network.requestWillBeSent"))
+                .filteredOn(sent -> sent.get("documentURL").asString().equals(page.toString()))
                 .extracting(sent -> sent.get("request").get("url").asString())
                 .containsOnly(page.toString());
         assertThat(browser.heard("Log.entryAdded")).isEmpty();
@@ -114,17 +140,28 @@ class TimelineInBrowserIT {
                         "What the signs mean",
                         "Every moment",
                         "Who was what, and how long");
-        assertThat(named(nodes, "image")).containsExactly("The attempt as lanes");
         assertThat(named(nodes, "table")).hasSize(2);
-        assertThat(named(nodes, "link")).contains("To the list of moments", "31");
-        assertThat(named(nodes, "region")).contains("The attempt, a picture that scrolls");
+        assertThat(named(nodes, "link")).contains("To the list of moments", "Moment 19", "19");
+        assertThat(named(nodes, "region")).contains("The attempt, key moments");
     }
 
     @Test
-    void theKeyboardReachesThePictureAndEveryMoment() throws Exception {
+    void theKeyboardLeadsFromThePictureToTheListAndBack() throws Exception {
         browser.open(page, DESK);
-        assertThat(number("document.querySelectorAll('.scroll[tabindex=\"0\"], tr[id] a[href]').length"))
-                .isEqualTo(1 + timeline.moments().size());
+        press("Tab", 9);
+        press("Tab", 9);
+        press("Enter", 13);
+        assertThat(browser.value("document.querySelector(':target').id").asString())
+                .isEqualTo("m1");
+        press("Tab", 9);
+        press("Enter", 13);
+        assertThat(browser.value("document.querySelector(':target').id").asString())
+                .isEqualTo("p1");
+    }
+
+    @Test
+    void everyLinkHasItsTarget() throws Exception {
+        browser.open(page, DESK);
         assertThat(number("[...document.querySelectorAll('a[href^=\"#\"]')]"
                         + ".filter(a => !document.getElementById(a.getAttribute('href').slice(1))).length"))
                 .isZero();
@@ -140,15 +177,21 @@ class TimelineInBrowserIT {
     }
 
     @Test
-    void aPhoneScrollsThePictureAndNotThePage() throws Exception {
+    void aPhoneDoesNotScrollThePageSideways() throws Exception {
         browser.prefer("light");
         browser.open(page, PHONE);
         browser.picture(PICTURES.resolve("timeline-phone.png"));
         assertThat(number("document.documentElement.scrollWidth")).isLessThanOrEqualTo(390);
     }
 
+    private static final String OUTSIDE = """
+            [...document.querySelectorAll('.mark, .mark-label')].filter(each => {
+              const box = each.getBoundingClientRect();
+              return box.left < 0 || box.right > innerWidth;
+            }).map(each => each.textContent)""";
+
     private static final String INVISIBLE = """
-            [...document.querySelectorAll('svg .mark, svg text, h1, h2, td')].filter(each => {
+            [...document.querySelectorAll('svg .mark, svg text, .mark-label, h1, h2, td')].filter(each => {
               const box = each.getBoundingClientRect(), style = getComputedStyle(each);
               return box.width === 0 || box.height === 0 || style.visibility !== 'visible' || style.opacity === '0';
             }).map(each => each.textContent)""";
@@ -168,19 +211,39 @@ class TimelineInBrowserIT {
               };
               const paper = getComputedStyle(document.body).backgroundColor;
               const card = getComputedStyle(document.querySelector('.picture')).backgroundColor;
-              const row = getComputedStyle(document.querySelector('svg .row')).fill;
+              const row = getComputedStyle(document.querySelector('tbody tr:nth-child(2)')).backgroundColor;
+              const broken = getComputedStyle(document.querySelector('.broken-row')).backgroundColor;
               const seen = [];
               const look = (selector, property, behind) => document.querySelectorAll(selector).forEach(each =>
                   seen.push({selector, ratio: ratio(getComputedStyle(each)[property], behind)}));
               look('h1, h2, p, .legend li, caption', 'color', paper);
-              look('.names li, .names small', 'color', card);
+              look('.names span, .coverage', 'color', card);
               look('td, th, strong.broken, td a, th a', 'color', row);
-              look('svg .axis, svg .said, svg .broken-words', 'fill', row);
+              look('.key-moments a, .elapsed, .mark-label', 'color', row);
               look('svg .mark:not(.lead) text', 'fill', getComputedStyle(document.querySelector('.mark circle')).fill);
               look('svg .mark.lead text', 'fill', getComputedStyle(document.querySelector('.mark.lead circle')).fill);
-              look('svg .fault-words', 'fill', getComputedStyle(document.querySelector('.band')).fill);
+              look('.broken-row a, .broken-row .elapsed, .broken-words', 'color', broken);
               return seen;
             })()""";
+    }
+
+    private static void open(Story story, Map<String, ?> window) throws Exception {
+        Path file = Files.createTempFile(folder, "timeline", ".html");
+        Files.writeString(file, HtmlPage.of(Timeline.of(story.history(), List.of()), "zookeeper/later-election"));
+        browser.open(file.toUri(), window);
+    }
+
+    private static void press(String key, int code) {
+        for (String type : List.of("keyDown", "keyUp")) {
+            browser.ask("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code));
+        }
+    }
+
+    private static List<String> texts(String selector) {
+        return browser.value("[...document.querySelectorAll('" + selector + "')].map(each => each.textContent)")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
     }
 
     private static int number(String expression) {

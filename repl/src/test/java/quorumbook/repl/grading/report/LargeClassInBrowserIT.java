@@ -127,12 +127,12 @@ class LargeClassInBrowserIT {
             assertThat(browser.value("""
                     [...document.querySelectorAll('.contents .points')]
                       .filter(each => each.getBoundingClientRect().height > 30).map(each => each.textContent)""")).isEmpty();
-            assertThat(browser.value("document.querySelectorAll('svg .broken-words').length")
+            assertThat(browser.value("document.querySelectorAll('.picture .broken-words').length")
                             .asInt())
                     .isPositive();
             assertThat(browser.value("""
-                    [...document.querySelectorAll('details[open] svg text')].filter(each => {
-                      const picture = each.closest('svg').getBoundingClientRect(), box = each.getBoundingClientRect();
+                    [...document.querySelectorAll('details[open] .mark-label')].filter(each => {
+                      const picture = each.closest('.picture').getBoundingClientRect(), box = each.getBoundingClientRect();
                       return box.left < picture.left || box.right > picture.right || box.bottom > picture.bottom;
                     }).map(each => each.textContent)""")).isEmpty();
         }
