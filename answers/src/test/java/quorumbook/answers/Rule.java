@@ -179,6 +179,9 @@ enum Rule {
                     // servers, and the learner's JVM; and whole programs in a terminal, to be timed
                     .resideOutsideOfPackages(
                             "quorumbook.labs.cluster.process..", "quorumbook.repl.jvm..", "quorumbook.repl.bench..")
+                    // runs keytool, since the JDK has no API that signs a certificate
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.tls.ServerIdentity")
                     .should()
                     .dependOnClassesThat()
                     .areAssignableTo(ProcessBuilder.class)

@@ -1,0 +1,75 @@
+package quorumbook.repl.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+
+/** Files that only their owner can read, and that are on the disk when a method returns. */
+public final class PrivateFiles {
+    private PrivateFiles() {}
+
+    /** Creates the folder if necessary, and closes it to other users. */
+    public static Path folder(Path folder) throws IOException {
+        createDirectories(folder.toAbsolutePath());
+        AclFileAttributeView acl = Files.getFileAttributeView(folder, AclFileAttributeView.class);
+        if (isPosix(folder)) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        } else if (acl != null) {
+            acl.setAcl(List.of(AclEntry.newBuilder()
+                    .setType(AclEntryType.ALLOW)
+                    .setPrincipal(acl.getOwner())
+                    .setPermissions(AclEntryPermission.values())
+                    .setFlags(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT)
+                    .build()));
+        }
+        return folder;
+    }
+
+    /** Replaces the file atomically. A crash leaves the old content or the new one, and at most a hidden temporary file. */
+    public static void write(Path file, byte[] content) throws IOException {
+        Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        createDirectories(folder);
+        // On POSIX systems the JDK creates temporary files with mode 0600.
+        Path temporary = Files.createTempFile(folder, ".", ".tmp");
+        try {
+            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+        syncEntries(folder);
+    }
+
+    private static void createDirectories(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        if (parent != null && !Files.isDirectory(folder)) {
+            createDirectories(parent);
+            Files.createDirectories(folder);
+            syncEntries(parent);
+        }
+    }
+
+    /** A new name survives a power cut only once its folder is synced. Windows cannot open a folder for that. */
+    private static void syncEntries(Path folder) throws IOException {
+        if (isPosix(folder)) {
+            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+}
