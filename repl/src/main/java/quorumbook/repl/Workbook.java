@@ -84,6 +84,7 @@ final class Workbook {
                 });
                 PlayMode mode = mode(desk, program, playground)) {
             desk.lookAhead();
+            inBackground(desk.classroom()::resume);
             if (playground.isPresent()) {
                 return InteractivePrompt.run(new Dialogue(mode), screen, places.typed(), SHOW_PLAYGROUND);
             }

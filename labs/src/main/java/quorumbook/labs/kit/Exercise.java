@@ -222,6 +222,11 @@ public abstract class Exercise implements Lab {
         return type(question).map(type -> given.fill(type.example()));
     }
 
+    /** The value that the question's type reads from an answer; empty if the answer is not readable. */
+    public final Optional<Object> parseAnswer(Given given, String question, String answer) {
+        return type(question).flatMap(type -> type.parse(given, answer));
+    }
+
     private Optional<AnswerType<?>> type(String question) {
         return Optional.ofNullable(definition.questions.get(question)).map(Question::type);
     }

@@ -29,5 +29,10 @@ public interface Command {
         return false;
     }
 
+    /** Whether {@code $name} in its words stands for a value. Text that is sent to other people must stay as it was typed. */
+    default boolean expandsVariables() {
+        return true;
+    }
+
     Reply run(Desk desk, Words words) throws Exception;
 }

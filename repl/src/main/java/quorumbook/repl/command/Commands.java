@@ -2,6 +2,8 @@ package quorumbook.repl.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.repl.desk.Desk.Values;
 
@@ -41,10 +43,16 @@ public final class Commands {
             new WatchCommand(),
             new SaveCommand(),
             new SubmitCommand(),
+            new JoinCommand(),
+            new AskCommand(),
+            new LeaveCommand(),
             new HistoryCommand(),
             new JavaCommand(),
             new HelpCommand(),
             new ExitCommand());
+
+    /** These came when abbreviations were in use already: {@code /j} stays {@code /java}, although {@code /join} exists. */
+    private static final Set<String> ADDED_LATER = Set.of("ask", "join", "leave", "web");
 
     private Commands() {}
 
@@ -52,13 +60,17 @@ public final class Commands {
         return ALL;
     }
 
-    /** The command of that name, or the only one whose name begins so. */
+    /** The command of that name, or the only one whose name begins so. Older commands keep their abbreviations. */
     public static Optional<Command> find(String typed) {
         List<Command> possible = beginningWith(typed);
-        Optional<Command> exact = possible.stream()
-                .filter(command -> command.name().equals(typed))
-                .findFirst();
-        return exact.isPresent() || possible.size() != 1 ? exact : Optional.of(possible.get(0));
+        return only(possible, command -> command.name().equals(typed))
+                .or(() -> only(possible, command -> !ADDED_LATER.contains(command.name())))
+                .or(() -> only(possible, command -> true));
+    }
+
+    private static Optional<Command> only(List<Command> commands, Predicate<Command> condition) {
+        List<Command> matching = commands.stream().filter(condition).toList();
+        return matching.size() == 1 ? Optional.of(matching.get(0)) : Optional.empty();
     }
 
     static List<Command> beginningWith(String typed) {

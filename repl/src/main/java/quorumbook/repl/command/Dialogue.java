@@ -238,7 +238,9 @@ public final class Dialogue implements Conversation {
         } else {
             desk.taken("/" + text);
         }
-        Reply reply = mode.run(command.get(), new Words(Variables.expand(desk, new Words(text).rest())));
+        String rest = new Words(text).rest();
+        Reply reply = mode.run(
+                command.get(), new Words(command.get().expandsVariables() ? Variables.expand(desk, rest) : rest));
         if (!reply.page().isEmpty()) {
             desk.screen().show(reply.page());
         }

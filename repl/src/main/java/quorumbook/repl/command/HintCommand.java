@@ -48,6 +48,7 @@ final class HintCommand implements Command {
         }
         climbed.put(key, rung + 1);
         desk.note("hint", check.get() + " " + (rung + 1));
+        desk.classroom().progress().hinted(desk.lesson().id());
         String which = "hint " + (rung + 1) + " of " + ladder.size() + ", " + check.get();
         return Reply.done(Page.writing()
                 .line(Span.faint(which))

@@ -61,7 +61,7 @@ public final class PlayMode implements AutoCloseable {
         return switch (command.name()) {
             case "check", "hint", "answer", "predict", "watch", "save", "submit", "skip", "next" ->
                 Reply.refused("The playground has no exercise. /back goes to your lesson.");
-            case "lessons", "progress" -> command.run(lesson, words);
+            case "lessons", "progress", "join", "ask", "leave" -> command.run(lesson, words);
             case "back" -> Reply.done(leave().then(lessonIsOpen ? lesson.again() : resume()));
             case "goto" -> leaveIfDone(command.run(lesson, words));
             case "exit" -> lessonIsOpen ? command.run(lesson, words) : Reply.leave(Page.of(Span.plain("Goodbye.")));

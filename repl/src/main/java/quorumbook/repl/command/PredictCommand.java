@@ -52,6 +52,10 @@ final class PredictCommand implements Command {
         if (!attempt.predict(question, answer)) {
             return Reply.failed(unreadable(desk, question, answer));
         }
+        attempt.lockedIn(question)
+                .ifPresent(locked -> desk.classroom()
+                        .progress()
+                        .predicted(desk.lesson().id(), desk.lab(), desk.given(), question, locked));
         return Reply.done(Page.of(
                 Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain(".")));
     }

@@ -3,6 +3,7 @@ package quorumbook.repl.command;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.desk.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -30,6 +31,10 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     /** The command could not be done, and what to do next, in one or two sentences. */
     public static Reply refused(String sentence) {
         return failed(Page.of(Span.bad(sentence)));
+    }
+
+    static Reply of(Outcome outcome) {
+        return outcome.succeeded() ? done(outcome.page()) : failed(outcome.page());
     }
 
     public static Reply leave(Page page) {

@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.GraderLevel;
 import quorumbook.repl.file.AnswerNote;
@@ -21,6 +23,7 @@ import quorumbook.repl.page.Span;
  */
 final class SubmitCommand implements Command {
     private static final Path FOLDER = Path.of("submission");
+    private static final String TO_CLASS = "--class";
 
     @Override
     public String name() {
@@ -29,12 +32,12 @@ final class SubmitCommand implements Command {
 
     @Override
     public String usage() {
-        return "/submit [FOLDER]";
+        return "/submit [FOLDER|--class]";
     }
 
     @Override
     public String about() {
-        return "save all your solutions in a folder to hand in";
+        return "hand in your solutions, by folder or to the class";
     }
 
     @Override
@@ -43,16 +46,24 @@ final class SubmitCommand implements Command {
                 + FOLDER
                 + "`, in the directory where you started Quorumbook. Each exercise gets one file, "
                 + "such as `zookeeper/tree.jsh`. An existing file with different content is kept as "
-                + "`tree.jsh.1`.";
+                + "`tree.jsh.1`.\n\nAfter `/join`, `/submit --class` sends the same files to your teacher instead. Each says "
+                + "whether you opened `/answer`. You can hand in again; your teacher keeps the earlier version too.";
     }
 
     @Override
     public Reply run(Desk desk, Words words) throws Exception {
+        boolean toClass = words.all().contains(TO_CLASS);
+        if (toClass && words.all().size() > 1) {
+            return Reply.refused("Type /submit --class for your class, or /submit FOLDER for a folder, but not both.");
+        }
         Path folder = words.isEmpty() ? FOLDER : words.path();
-        Map<LessonId, String> submissions = submissions(desk, folder);
+        Map<LessonId, String> submissions = submissions(desk, each -> toClass || !Files.exists(program(folder, each)));
         if (submissions.isEmpty()) {
             desk.exercise(); // says what to do where there is none
             return Reply.refused("You have typed nothing in this attempt. Solve the exercise, then /submit writes it.");
+        }
+        if (toClass) {
+            return handIn(desk, submissions);
         }
         Page.Writing page = Page.writing();
         for (Map.Entry<LessonId, String> each : submissions.entrySet()) {
@@ -69,9 +80,7 @@ final class SubmitCommand implements Command {
             }
         }
         LessonId open = desk.lesson().id();
-        if (typed(desk)
-                .filter(text -> !isSameWork(text, submissions.getOrDefault(open, "")))
-                .isPresent()) {
+        if (hasNewerWork(desk, submissions)) {
             page.line(Span.warning(
                     open + " is written as it passed /check, without what you typed since. /save FILE writes that."));
         }
@@ -80,20 +89,43 @@ final class SubmitCommand implements Command {
                 .done());
     }
 
+    private static Reply handIn(Desk desk, Map<LessonId, String> submissions) throws InterruptedException {
+        Map<String, String> texts = new LinkedHashMap<>();
+        Page.Writing warnings = Page.writing();
+        submissions.forEach((exercise, text) -> {
+            texts.put(exercise.toString(), text);
+            warnings.page(GraderLevel.warning(desk.book(), exercise, text));
+        });
+        if (hasNewerWork(desk, submissions)) {
+            warnings.line(
+                    Span.warning(desk.lesson().id() + " is sent as it passed /check, without what you typed since."));
+        }
+        Outcome outcome = desk.classroom().handIn(texts);
+        return Reply.of(new Outcome(outcome.succeeded(), outcome.page().then(warnings.done())));
+    }
+
+    private static boolean hasNewerWork(Desk desk, Map<LessonId, String> submissions) throws InterruptedException {
+        return typed(desk)
+                .filter(text ->
+                        !isSameWork(text, submissions.getOrDefault(desk.lesson().id(), "")))
+                .isPresent();
+    }
+
     /** Reading /answer after passing changes the note in the text, and is no further work. */
     private static boolean isSameWork(String one, String other) {
         return AnswerNote.removedFrom(one).equals(AnswerNote.removedFrom(other));
     }
 
     /** The open exercise first. */
-    private static Map<LessonId, String> submissions(Desk desk, Path folder) throws InterruptedException {
+    private static Map<LessonId, String> submissions(Desk desk, Predicate<LessonId> isWanted)
+            throws InterruptedException {
         Map<LessonId, String> submissions = new LinkedHashMap<>();
         LessonId open = desk.lesson().id();
         // What has passed goes before what was typed since: that may be a line or two of another try.
         Optional<String> typed = typed(desk);
         solution(desk, open).or(() -> typed).ifPresent(text -> submissions.put(open, text));
         for (LessonId each : desk.book().syllabus().lessons()) {
-            if (!each.equals(open) && !Files.exists(program(folder, each))) {
+            if (!each.equals(open) && isWanted.test(each)) {
                 solution(desk, each).ifPresent(text -> submissions.put(each, text));
             }
         }

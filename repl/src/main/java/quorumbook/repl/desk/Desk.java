@@ -17,6 +17,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Observation;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -35,6 +36,7 @@ public final class Desk implements AutoCloseable {
     private final Screen screen;
     private final Diary diary;
     private final Solutions solutions;
+    private final ClassroomLink classroom;
     private final LessonDefinitions definitions;
     private final Map<LessonId, Draft> drafts = new HashMap<>();
     private final LongSupplier seeds;
@@ -68,6 +70,7 @@ public final class Desk implements AutoCloseable {
         this.diary = Diary.of(journal, screen);
         this.solutions = Solutions.in(journal.map(each -> each.beside("solutions")));
         this.definitions = new LessonDefinitions(journal.map(each -> each.beside("definitions")), languages, screen);
+        this.classroom = ClassroomSetup.link(book, journal, diary.standing(), screen);
         this.seeds = seeds;
         this.attempts = new Attempts(clusters, screen, chronicle, languages::expect);
         this.languages = languages;
@@ -92,6 +95,10 @@ public final class Desk implements AutoCloseable {
 
     public Solutions solutions() {
         return solutions;
+    }
+
+    public ClassroomLink classroom() {
+        return classroom;
     }
 
     public Lesson lesson() {
@@ -130,6 +137,7 @@ public final class Desk implements AutoCloseable {
         forget();
         attempts.leave();
         reading = new Reading(lesson, lab.map(each -> each.given(seed).values()).orElse(Map.of()), step);
+        classroom.progress().opened(id);
         diary.write("opened", id, Long.toString(seed));
         diary.write("step", id, Integer.toString(reading.step()));
         lab.ifPresent(each -> attempts.begin(each, seed));
@@ -301,6 +309,7 @@ public final class Desk implements AutoCloseable {
             Report report = attempt.check();
             latest = Optional.of(report);
             diary.checked(reading.id(), report);
+            classroom.progress().checked(reading.id(), report);
             if (looksAhead) {
                 attempts.served();
             }
@@ -352,6 +361,7 @@ public final class Desk implements AutoCloseable {
         if (!input.isBlank()) {
             typed.add(new Typed(input.strip(), isAtRest()));
             chronicle.typed(input.strip());
+            classroom.progress().typed(reading.id());
         }
     }
 
@@ -392,5 +402,6 @@ public final class Desk implements AutoCloseable {
         attempts.close();
         // No new JVM for a next exercise: there is none.
         languages.close();
+        classroom.close();
     }
 }

@@ -119,7 +119,7 @@ class DialogueTest extends AtADesk {
 
     @Test
     void tabKnowsCommandsAndLessons() {
-        assertThat(dialogue.complete("/le", 3)).extracting(Suggestion::text).containsExactly("/lessons");
+        assertThat(dialogue.complete("/le", 3)).extracting(Suggestion::text).containsExactly("/lessons", "/leave");
         assertThat(dialogue.complete("/goto zookeeper/t", 17))
                 .extracting(Suggestion::text)
                 .containsExactly("zookeeper/tree");

@@ -36,7 +36,7 @@ public final class KnownMistakes {
      * @param caughtBy the check that refuses it
      * @param why what is wrong with it, in a sentence of its author's; may be empty
      */
-    record Mistake(String name, String caughtBy, String why) {}
+    public record Mistake(String name, String caughtBy, String why) {}
 
     /** @throws IllegalArgumentException if the folder holds no wrong answer: it is not the one that was meant */
     public static KnownMistakes in(Path folder) {
@@ -115,6 +115,14 @@ public final class KnownMistakes {
             }
         }
         return new Mistake(name, caughtBy, why.toString());
+    }
+
+    /** The wrong answers of an exercise, by their {@link MistakeDigest}. */
+    public Map<String, List<Mistake>> byDigest(String exercise) {
+        Map<String, List<Mistake>> found = new LinkedHashMap<>();
+        mistakes.getOrDefault(exercise, Map.of())
+                .forEach((fingerprint, alike) -> found.put(MistakeDigest.of(fingerprint), List.copyOf(alike)));
+        return found;
     }
 
     /** The wrong answers that fail the same checks with the same evidence: none, one, or some that cannot be told apart. */

@@ -1,0 +1,28 @@
+package quorumbook.repl.classroom.learner;
+
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The pauses between attempts to connect. They are random, so that a class does not return to a restarted teacher at once. */
+final class Backoff {
+    private static final long FIRST_MILLIS = 500;
+    private static final long USUAL_MILLIS = 5_000;
+
+    /** After about ten minutes the class is probably over. */
+    private static final int USUAL_ATTEMPTS = 160;
+
+    private static final long LONGEST_MILLIS = 30_000;
+
+    private int attempts;
+
+    long nextMillis() {
+        long limit = attempts >= USUAL_ATTEMPTS
+                ? LONGEST_MILLIS
+                : Math.min(USUAL_MILLIS, FIRST_MILLIS << Math.min(attempts, 4));
+        attempts++;
+        return ThreadLocalRandom.current().nextLong(limit / 2, limit);
+    }
+
+    void reset() {
+        attempts = 0;
+    }
+}

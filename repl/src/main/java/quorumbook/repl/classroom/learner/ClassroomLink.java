@@ -1,0 +1,216 @@
+package quorumbook.repl.classroom.learner;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import quorumbook.labs.await.Eventually;
+import quorumbook.repl.classroom.learner.Membership.State;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.http.Secrets;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+
+/**
+ * A workbook's part in a class, as the prompt's commands use it. A command waits briefly for its outcome; a later one is shown
+ * above the prompt. Until the learner joins a class, this opens no connection and loads no HTTP or JSON library.
+ */
+public final class ClassroomLink implements AutoCloseable {
+    private static final Duration WAIT_AT_PROMPT = Duration.ofSeconds(2);
+
+    /** A script cannot see a later outcome, so it waits longer, and fails without one. */
+    private static final Duration WAIT_IN_SCRIPT = Duration.ofSeconds(30);
+
+    private final ProgressTracker progress = new ProgressTracker();
+    private final MembershipFile file;
+    private final Screen screen;
+    private final Predicate<String> hasExercise;
+    private Optional<Connection> latest = Optional.empty();
+    private boolean resumed;
+
+    /**
+     * @param file where memberships are kept, if they are
+     * @param hasExercise whether this workbook's course has the exercise with an id
+     */
+    public ClassroomLink(Optional<Path> file, Screen screen, Predicate<String> hasExercise) {
+        this.file = new MembershipFile(file, screen);
+        this.screen = screen;
+        this.hasExercise = hasExercise;
+    }
+
+    public ProgressTracker progress() {
+        return progress;
+    }
+
+    /** Reconnects to the class that the learner was in when the workbook last ended. Only the first call does anything. */
+    public synchronized void resume() {
+        if (!resumed) {
+            resumed = true;
+            file.all().stream()
+                    .filter(each -> each.state() != State.LEFT)
+                    .reduce((earlier, later) -> later)
+                    .ifPresent(membership -> showWhenDone(connect(membership)));
+        }
+    }
+
+    /** A sentence on the class that the learner is in. */
+    public String status() {
+        return active().map(connection -> "You are in the class at " + connection.address() + " as "
+                        + connection.membership().name() + ". "
+                        + connection
+                                .problem()
+                                .orElse(connection.isConnected() ? "It is connected." : "It is connecting."))
+                .orElse("You are not in a class.");
+    }
+
+    /** Leaves any other class first. Joining the same class with the same name leads to the same place. */
+    public Outcome join(Invitation invitation, String name) throws InterruptedException {
+        CompletableFuture<Outcome> joined;
+        Connection connection;
+        synchronized (this) {
+            active().ifPresent(current -> replace(current, invitation, name));
+            Membership membership = file.all().stream()
+                    .filter(each -> each.matches(invitation, name))
+                    .findFirst()
+                    .map(each -> each.joiningAt(invitation))
+                    .orElseGet(() ->
+                            new Membership(invitation.toString(), name, Secrets.create(), State.JOINING, 0, Map.of()));
+            file.save(membership);
+            joined = connect(membership);
+            connection = latest.orElseThrow();
+        }
+        return await(connection, joined, "Joining continues in the background, until you /leave.");
+    }
+
+    private void replace(Connection current, Invitation invitation, String name) {
+        if (current.membership().matches(invitation, name)) {
+            current.stop();
+        } else {
+            CompletableFuture<Outcome> unused = current.leave();
+            screen.show(left(current).page());
+        }
+    }
+
+    private CompletableFuture<Outcome> connect(Membership membership) {
+        Connection connection = new Connection(membership, file, progress, screen, hasExercise, latest);
+        latest = Optional.of(connection);
+        if (!membership.outbox().isEmpty()) {
+            showWhenDone(connection.handIn(Map.of()));
+        }
+        return connection.start();
+    }
+
+    public Outcome leave() throws InterruptedException {
+        Optional<Connection> connection = active();
+        if (connection.isEmpty()) {
+            return Outcome.refused("You are not in a class. /exit ends Quorumbook.");
+        }
+        boolean wasConnected = connection.get().isConnected();
+        CompletableFuture<Outcome> told = connection.get().leave();
+        if (wasConnected) {
+            // So that the teacher is told even if /exit follows.
+            Eventually.holds(patience(), told::isDone);
+        }
+        return left(connection.get());
+    }
+
+    private static Outcome left(Connection connection) {
+        Outcome left = Outcome.done("You have left the class at " + connection.address()
+                + ". Nothing more is shared with it; your teacher keeps what was sent.");
+        Map<String, String> outbox = connection.membership().outbox();
+        return outbox.isEmpty()
+                ? left
+                : left.withWarning("Not handed in: " + String.join(", ", new TreeSet<>(outbox.keySet()))
+                        + ". Join that class again to send it, or write it to a folder with /submit.");
+    }
+
+    public Outcome raiseHand(HelpRequest request) throws InterruptedException {
+        int lines = request.lines().size();
+        String shared =
+                lines == 0 ? "" : " Your teacher can read your last " + (lines == 1 ? "line." : lines + " lines.");
+        Connection connection = required();
+        return await(
+                connection,
+                connection.raiseHand(request, "Your hand is raised." + shared + " /ask --cancel lowers it."),
+                "Your hand is raised as soon as it answers.");
+    }
+
+    public Outcome lowerHand() throws InterruptedException {
+        Connection connection = required();
+        return await(connection, connection.lowerHand(), "Your hand is lowered as soon as it answers.");
+    }
+
+    /** @param submissions the text of each, by the id of its exercise */
+    public Outcome handIn(Map<String, String> submissions) throws InterruptedException {
+        Connection connection = required();
+        return await(
+                connection,
+                connection.handIn(submissions),
+                "Your work is not handed in yet. It is sent as soon as the class answers, and you will see \"Handed in\".");
+    }
+
+    private synchronized Optional<Connection> active() {
+        resume();
+        return latest.filter(Connection::isActive);
+    }
+
+    private Connection required() {
+        return active().orElseThrow(() -> new IllegalArgumentException(
+                "You are not in a class. Type /join INVITATION NAME with your teacher's invitation."));
+    }
+
+    private Outcome await(Connection connection, CompletableFuture<Outcome> outcome, String meanwhile)
+            throws InterruptedException {
+        try {
+            Eventually.holds(
+                    patience(),
+                    () -> outcome.isDone()
+                            || (screen.isAttended() && connection.problem().isPresent()));
+        } catch (InterruptedException e) {
+            showWhenDone(outcome);
+            throw e;
+        }
+        if (outcome.isDone()) {
+            return outcome.join();
+        }
+        String problem = connection.problem().orElse("The class at " + connection.address() + " has not answered yet.");
+        if (!screen.isAttended()) {
+            return Outcome.refused(problem + " The request is not confirmed.");
+        }
+        // Shown from here, so that it cannot appear below the outcome that it announces.
+        screen.show(Page.of(Span.warning(problem), Span.plain(" " + meanwhile)));
+        showWhenDone(outcome);
+        return new Outcome(true, Page.empty());
+    }
+
+    private void showWhenDone(CompletableFuture<Outcome> outcome) {
+        CompletableFuture<Void> unused = outcome.thenAccept(done -> screen.happened(done.page()));
+    }
+
+    private Duration patience() {
+        return screen.isAttended() ? WAIT_AT_PROMPT : WAIT_IN_SCRIPT;
+    }
+
+    /** Gives a working connection a moment to send the last progress. The membership stays. */
+    @Override
+    public synchronized void close() {
+        resumed = true;
+        latest.filter(Connection::isActive).ifPresent(connection -> {
+            try {
+                Eventually.holds(patience(), () -> !connection.isConnected() || !connection.hasUnsent());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            connection.stop();
+            if (screen.isAttended() && !connection.membership().outbox().isEmpty()) {
+                screen.show(Page.of(Span.warning(
+                        "Some of your work is not handed in yet. Quorumbook tries again when you start it.")));
+            }
+        });
+    }
+}

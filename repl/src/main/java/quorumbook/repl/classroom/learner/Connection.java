@@ -1,0 +1,391 @@
+package quorumbook.repl.classroom.learner;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import quorumbook.repl.classroom.learner.Membership.State;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.Inbox;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.classroom.protocol.Welcome;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.tls.PinnedTrust;
+
+/**
+ * The thread that talks to one class, and repeats each request until it is acknowledged or refused. The methods that the prompt
+ * calls only queue work, and no lock is held during a request.
+ */
+final class Connection {
+    private final Invitation invitation;
+    private final MembershipFile file;
+    private final ProgressTracker progress;
+    private final Screen screen;
+    private final Predicate<String> hasExercise;
+    private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
+    private final Semaphore wakeUp = new Semaphore(0);
+    private final CompletableFuture<Outcome> joined = new CompletableFuture<>();
+    private final CompletableFuture<Outcome> ended = new CompletableFuture<>();
+    private final Thread thread;
+
+    private volatile Membership membership;
+    private volatile boolean stopped;
+    private volatile boolean connected;
+    private volatile boolean idle;
+    private volatile Optional<String> problem = Optional.empty();
+
+    // Only the connection's thread uses these.
+    private final Backoff backoff = new Backoff();
+    private boolean firstUpdate = true;
+
+    private record Job(Request request, CompletableFuture<Outcome> outcome) {}
+
+    @FunctionalInterface
+    private interface Request {
+        Outcome send(ClassroomClient client) throws IOException, InterruptedException;
+    }
+
+    /** @param previous is waited for if it had the same place, so that its request to leave cannot undo this one's joining */
+    Connection(
+            Membership membership,
+            MembershipFile file,
+            ProgressTracker progress,
+            Screen screen,
+            Predicate<String> hasExercise,
+            Optional<Connection> previous) {
+        this.membership = membership;
+        this.invitation = Invitation.parse(membership.invitation());
+        this.file = file;
+        this.progress = progress;
+        this.screen = screen;
+        this.hasExercise = hasExercise;
+        Optional<CompletableFuture<Outcome>> previousEnd = previous.filter(
+                        each -> each.membership.token().equals(membership.token()))
+                .map(each -> each.ended);
+        this.thread = new Thread(
+                () -> {
+                    previousEnd.ifPresent(CompletableFuture::join);
+                    run();
+                },
+                "quorumbook-classroom");
+        thread.setDaemon(true);
+    }
+
+    /** Completes with the first answer to joining or reconnecting. */
+    CompletableFuture<Outcome> start() {
+        progress.onChange(wakeUp::release);
+        thread.start();
+        return joined;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    String address() {
+        return invitation.address();
+    }
+
+    boolean isActive() {
+        return !stopped;
+    }
+
+    boolean isConnected() {
+        return connected;
+    }
+
+    /** Why the last attempt failed; empty while it works, or before the first failure. */
+    Optional<String> problem() {
+        return problem;
+    }
+
+    boolean hasUnsent() {
+        // The thread clears the idle flag before it takes work, so that flag must be read last.
+        return !jobs.isEmpty() || progress.hasUnsent() || !idle;
+    }
+
+    CompletableFuture<Outcome> raiseHand(HelpRequest request, String confirmation) {
+        return queue(client -> {
+            client.raiseHand(request);
+            return Outcome.done(confirmation);
+        });
+    }
+
+    CompletableFuture<Outcome> lowerHand() {
+        return queue(client -> {
+            client.lowerHand();
+            return Outcome.done("Your hand is lowered.");
+        });
+    }
+
+    /** Stores the submissions first, so that a later start sends them if this one cannot. */
+    CompletableFuture<Outcome> handIn(Map<String, String> submissions) {
+        update(current -> current.withQueued(submissions));
+        // These outlive an attempt that is interrupted halfway.
+        List<String> stored = new ArrayList<>();
+        List<Outcome> refusals = new ArrayList<>();
+        return queue(client -> {
+            sendOutbox(client, stored, refusals);
+            Outcome summary = stored.isEmpty()
+                    ? new Outcome(true, Page.empty())
+                    : Outcome.done("Handed in: " + String.join(", ", stored) + ". Your teacher's computer has stored "
+                            + (stored.size() == 1 ? "it." : "them."));
+            return refusals.stream().reduce(summary, Outcome::and);
+        });
+    }
+
+    private void sendOutbox(ClassroomClient client, List<String> stored, List<Outcome> refusals)
+            throws IOException, InterruptedException {
+        for (Map.Entry<String, String> each : new TreeMap<>(membership.outbox()).entrySet()) {
+            try {
+                client.handIn(each.getKey(), each.getValue());
+                stored.add(each.getKey());
+            } catch (RefusedException e) {
+                refusals.add(Outcome.refused(each.getKey() + " is not handed in. " + reasonIfFinal(e)));
+            }
+            update(current -> current.withoutQueued(each.getKey(), each.getValue()));
+        }
+    }
+
+    private CompletableFuture<Outcome> queue(Request request) {
+        Job job = new Job(request, new CompletableFuture<>());
+        jobs.add(job);
+        wakeUp.release();
+        return job.outcome();
+    }
+
+    /** Stops sharing at once. Completes when the teacher's process has been told, or could not be. */
+    synchronized CompletableFuture<Outcome> leave() {
+        update(current -> current.withState(State.LEFT));
+        stop();
+        return ended;
+    }
+
+    /** Stops the thread and keeps the membership. */
+    synchronized void stop() {
+        stopped = true;
+        thread.interrupt();
+    }
+
+    /** A stopped connection writes nothing more, since a newer one may own the same entry. */
+    private synchronized void update(UnaryOperator<Membership> change) {
+        if (!stopped) {
+            membership = change.apply(membership);
+            file.save(membership);
+        }
+    }
+
+    /** Also clears the interrupt of {@link #stop}, which would otherwise abort the request to leave. */
+    private synchronized void checkNotStopped() throws InterruptedException {
+        if (Thread.interrupted() || stopped) {
+            throw new InterruptedException();
+        }
+    }
+
+    private void run() {
+        try {
+            ClassroomClient client = new ClassroomClient(invitation, membership.token());
+            try {
+                stayConnected(client);
+            } catch (InterruptedException e) {
+                if (membership.state() == State.LEFT) {
+                    tellOfLeaving(client);
+                }
+            }
+        } catch (RuntimeException e) {
+            stopped = true;
+            report(Outcome.refused("The connection to your class has failed on our side: " + e
+                    + ". Please report it. /join connects again."));
+        } finally {
+            connected = false;
+            ended.complete(new Outcome(true, Page.empty()));
+        }
+    }
+
+    private void stayConnected(ClassroomClient client) throws InterruptedException {
+        while (true) {
+            try {
+                exchange(client, connect(client));
+            } catch (RefusedException e) {
+                if (!e.isTemporary()) {
+                    giveUp(e.reason());
+                    return;
+                }
+                disconnected(e.reason());
+            } catch (IOException e) {
+                if (!PinnedTrust.isMismatch(e)) {
+                    disconnected("The class at " + address() + " does not answer.");
+                } else if (membership.state() == State.JOINED) {
+                    // On another network, another machine may have that address for a while.
+                    disconnected(
+                            "The server at " + address() + " is not the class that you joined, and is sent nothing.");
+                } else {
+                    giveUp("The server at " + address()
+                            + " does not have the certificate of this invitation, so nothing"
+                            + " was sent to it. Ask your teacher for the current invitation.");
+                    return;
+                }
+            }
+            wakeUp.drainPermits();
+            boolean unused = wakeUp.tryAcquire(backoff.nextMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private Welcome connect(ClassroomClient client) throws IOException, InterruptedException {
+        checkNotStopped();
+        boolean joining = membership.state() == State.JOINING;
+        Welcome welcome = joining ? client.join(membership.name()) : client.reconnect();
+        if (joining) {
+            update(current -> current.withState(State.JOINED));
+        }
+        progress.resendAll();
+        idle = false;
+        connected = true;
+        if (!joined.isDone()) {
+            problem = Optional.empty();
+            joined.complete(greeting(welcome, joining));
+        }
+        return welcome;
+    }
+
+    private Outcome greeting(Welcome welcome, boolean joining) {
+        String name = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
+        if (!joining) {
+            String sentence = "Connected to your class as " + name + ". /join shows what is shared; /leave stops it.";
+            return new Outcome(true, Page.of(Span.faint(sentence)));
+        }
+        Outcome greeting = Outcome.done("You have joined the class as " + name + ".");
+        if (!name.equals(membership.name())) {
+            greeting = greeting.withWarning("That name was taken, so yours has a number.");
+        }
+        Optional<String> missing =
+                welcome.exercises().stream().filter(hasExercise.negate()).findFirst();
+        return missing.isEmpty()
+                ? greeting
+                : greeting.withWarning("The class has exercises that this workbook lacks, such as "
+                        + SafeText.line(missing.get(), Limits.NAME_LENGTH)
+                        + ". Ask your teacher which --course to use.");
+    }
+
+    /** Ends only with an exception. */
+    private void exchange(ClassroomClient client, Welcome welcome) throws IOException, InterruptedException {
+        ClassroomClient.Poll poll = poll(client);
+        try {
+            while (true) {
+                checkNotStopped();
+                idle = false;
+                Job job = jobs.peek();
+                if (poll.isDone()) {
+                    show(poll.await());
+                    poll = poll(client);
+                } else if (progress.hasUnsent()) {
+                    client.report(progress.takeUnsent(welcome, firstUpdate));
+                    firstUpdate = false;
+                } else if (job != null) {
+                    send(job, client);
+                } else {
+                    recovered();
+                    idle = true;
+                    wakeUp.acquire();
+                }
+            }
+        } finally {
+            poll.cancel();
+        }
+    }
+
+    private ClassroomClient.Poll poll(ClassroomClient client) {
+        ClassroomClient.Poll poll = client.poll(membership.lastMessage());
+        poll.whenDone(wakeUp::release);
+        return poll;
+    }
+
+    private void send(Job job, ClassroomClient client) throws IOException, InterruptedException {
+        Outcome outcome;
+        try {
+            outcome = job.request().send(client);
+        } catch (RefusedException e) {
+            outcome = Outcome.refused(reasonIfFinal(e));
+        }
+        jobs.remove();
+        job.outcome().complete(outcome);
+    }
+
+    /** Throws the refusal on, unless it concerns this one request and is final. */
+    private static String reasonIfFinal(RefusedException refusal) {
+        if (refusal.isTemporary() || refusal.endsMembership()) {
+            throw refusal;
+        }
+        return refusal.reason();
+    }
+
+    private void show(Inbox inbox) {
+        for (Inbox.Message message : inbox.messages()) {
+            screen.happened(Page.of(Span.strong("Your teacher: "), Span.plain(message.text())));
+            update(current -> current.withLastMessage(message.id()));
+        }
+    }
+
+    /** Tells of an outage once. A learner who is joining hears of it from the command. */
+    private void disconnected(String reason) {
+        connected = false;
+        if (problem.isEmpty() && !stopped && membership.state() == State.JOINED) {
+            screen.happened(Page.of(
+                    Span.warning(reason),
+                    Span.plain(" You can keep working: Quorumbook reconnects by itself, until you /leave.")));
+        }
+        problem = Optional.of(reason);
+    }
+
+    /** Only once everything is sent: a teacher's process with a full disk accepts connections and refuses updates. */
+    private void recovered() {
+        if (problem.isPresent()) {
+            screen.happened(Page.of(Span.faint("Connected to your class again.")));
+        }
+        problem = Optional.empty();
+        backoff.reset();
+    }
+
+    private synchronized void giveUp(String reason) {
+        if (!stopped) {
+            String consequence = membership.state() == State.JOINED
+                    ? " Nothing more is shared. Type /join INVITATION NAME to return."
+                    : "";
+            update(current -> current.withState(State.LEFT));
+            stopped = true;
+            report(Outcome.refused(reason + consequence));
+            jobs.forEach(job ->
+                    job.outcome().complete(Outcome.refused("Your last /ask or /submit has not reached the class.")));
+        }
+    }
+
+    private void report(Outcome failure) {
+        if (!joined.complete(failure)) {
+            screen.happened(failure.page());
+        }
+    }
+
+    private static void tellOfLeaving(ClassroomClient client) {
+        try {
+            client.leave();
+        } catch (IOException | RefusedException e) {
+            // The teacher's page then shows this learner as away.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

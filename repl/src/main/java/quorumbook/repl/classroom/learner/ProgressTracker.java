@@ -1,0 +1,169 @@
+package quorumbook.repl.classroom.learner;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Given;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.protocol.CheckSummary;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.ProgressUpdate;
+import quorumbook.repl.classroom.protocol.Welcome;
+import quorumbook.repl.grading.report.MistakeDigest;
+
+/**
+ * Decides which progress leaves the machine, and remembers what has not been sent. Recording only stores references, so it
+ * cannot delay or fail a check; the messages are built on the connection's thread.
+ */
+public final class ProgressTracker {
+    private final Map<String, Entry> entries = new HashMap<>();
+    private final Set<String> unsent = new LinkedHashSet<>();
+    private String lesson = "";
+    private boolean changed;
+    private Runnable listener = () -> {};
+
+    ProgressTracker() {}
+
+    /** Progress from an earlier start of the workbook. */
+    public void restore(LessonId id, boolean passed, int checks, int hints) {
+        change(id, entry -> {
+            entry.started = checks + hints > 0;
+            entry.passed = passed;
+            entry.checks = checks;
+            entry.hints = hints;
+        });
+    }
+
+    public void opened(LessonId id) {
+        change(id, entry -> lesson = id.toString());
+    }
+
+    /** The learner has typed a line of an attempt. Only the first one is a change. */
+    public synchronized void typed(LessonId id) {
+        Entry entry = entries.get(id.toString());
+        if (entry == null || !entry.started) {
+            change(id, each -> each.started = true);
+        }
+    }
+
+    public void hinted(LessonId id) {
+        change(id, entry -> {
+            entry.started = true;
+            entry.hints++;
+        });
+    }
+
+    public void predicted(LessonId id, Lab lab, Given given, String question, String answer) {
+        change(id, entry -> {
+            entry.started = true;
+            entry.predictions.put(question, new SharedAnswer(lab, given, question, answer));
+        });
+    }
+
+    public void checked(LessonId id, Report report) {
+        change(id, entry -> {
+            entry.started = true;
+            entry.passed |= report.outcome() == Verdict.Outcome.PASS;
+            entry.checks++;
+            entry.lastCheck = Optional.of(new Verdicts(report.outcome(), report.judged()));
+        });
+    }
+
+    private synchronized void change(LessonId id, Consumer<Entry> change) {
+        change.accept(entries.computeIfAbsent(id.toString(), key -> new Entry()));
+        unsent.add(id.toString());
+        changed = true;
+        listener.run();
+    }
+
+    /** The listener must not block. */
+    synchronized void onChange(Runnable next) {
+        listener = next;
+    }
+
+    /** After a new connection, nobody knows what has arrived. */
+    synchronized void resendAll() {
+        unsent.addAll(entries.keySet());
+        changed = true;
+    }
+
+    synchronized boolean hasUnsent() {
+        return changed;
+    }
+
+    /** The next update, which counts as sent from now on. It has only exercises of the teacher's course. */
+    ProgressUpdate takeUnsent(Welcome welcome, boolean first) {
+        Map<String, Entry> taken = new HashMap<>();
+        String open;
+        synchronized (this) {
+            unsent.retainAll(welcome.exercises());
+            unsent.stream()
+                    .limit(Limits.EXERCISES_PER_UPDATE)
+                    .forEach(id ->
+                            taken.put(id, entries.getOrDefault(id, new Entry()).copy()));
+            unsent.removeAll(taken.keySet());
+            changed = !unsent.isEmpty();
+            open = lesson;
+        }
+        List<ExerciseProgress> exercises = taken.entrySet().stream()
+                .map(each -> each.getValue().shared(each.getKey(), welcome))
+                .toList();
+        return new ProgressUpdate(open, first, exercises);
+    }
+
+    /** A report without its history, which may be large. */
+    private record Verdicts(Verdict.Outcome outcome, List<Report.Judged> judged) {
+        CheckSummary shared(Welcome welcome) {
+            CheckSummary.Result result = switch (outcome) {
+                case PASS -> CheckSummary.Result.PASS;
+                case FAIL -> CheckSummary.Result.FAIL;
+                case UNKNOWN, SKIPPED -> CheckSummary.Result.UNKNOWN;
+            };
+            long achieved = judged.stream()
+                    .filter(each -> !each.check().isSafety() && each.verdict() instanceof Verdict.Pass)
+                    .count();
+            List<String> failed = judged.stream()
+                    .filter(each -> each.verdict() instanceof Verdict.Fail)
+                    .map(each -> each.check().id())
+                    .toList();
+            // Any other digest would let the teacher confirm a guess of what the messages quote.
+            Optional<String> mistake = Optional.of(MistakeDigest.of(judged)).filter(welcome.knownMistakes()::contains);
+            return new CheckSummary(result, (int) achieved, failed, mistake);
+        }
+    }
+
+    private static final class Entry {
+        private final Map<String, SharedAnswer> predictions = new HashMap<>();
+        private boolean started;
+        private boolean passed;
+        private int checks;
+        private int hints;
+        private Optional<Verdicts> lastCheck = Optional.empty();
+
+        Entry copy() {
+            Entry copy = new Entry();
+            copy.predictions.putAll(predictions);
+            copy.started = started;
+            copy.passed = passed;
+            copy.checks = checks;
+            copy.hints = hints;
+            copy.lastCheck = lastCheck;
+            return copy;
+        }
+
+        ExerciseProgress shared(String exercise, Welcome welcome) {
+            Map<String, String> answers = new HashMap<>();
+            predictions.forEach((question, answer) -> answers.put(question, answer.text()));
+            return new ExerciseProgress(
+                    exercise, started, passed, checks, hints, lastCheck.map(each -> each.shared(welcome)), answers);
+        }
+    }
+}

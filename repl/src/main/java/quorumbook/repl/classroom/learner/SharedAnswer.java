@@ -1,0 +1,81 @@
+package quorumbook.repl.classroom.learner;
+
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.SafeText;
+
+/** A prediction that was locked in, and the form in which the class sees it. */
+record SharedAnswer(Lab lab, Given given, String question, String answer) {
+    static final String FREE_TEXT = "(free text)";
+    private static final String PROBE = "qzxjv";
+
+    /**
+     * The parsed value, so that "3" and "zk3" count as one answer. Drawn names become {@code $name}, so that learners with
+     * different draws can agree. An answer in free text is a typed line, and is not shared.
+     */
+    String text() {
+        try {
+            return acceptsFreeText()
+                    ? FREE_TEXT
+                    : SafeText.line(read(answer).orElse(FREE_TEXT), Limits.PREDICTION_LENGTH);
+        } catch (RuntimeException e) {
+            // The parser belongs to a course's author, and may not expect the probes.
+            return FREE_TEXT;
+        }
+    }
+
+    /** A question does not declare this, so the test is whether a word without meaning survives its parser. */
+    private boolean acceptsFreeText() {
+        return Stream.of(PROBE, answer + " " + PROBE)
+                .flatMap(probe -> read(probe).stream())
+                .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(PROBE));
+    }
+
+    private Optional<String> read(String text) {
+        return lab instanceof Exercise exercise
+                ? exercise.parseAnswer(given, question, text).map(this::format)
+                : Optional.of(text.toLowerCase(Locale.ROOT)).filter(any -> lab.isReadable(given, question, text));
+    }
+
+    private String format(Object value) {
+        if (value instanceof Boolean yes) {
+            return yes ? "yes" : "no";
+        }
+        if (value instanceof Optional<?> optional) {
+            return optional.map(this::format).orElse("none");
+        }
+        if (value instanceof Enum<?> constant) {
+            return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+        if (value instanceof Map<?, ?> map) {
+            return format(map.entrySet().stream()
+                    .map(entry -> format(entry.getKey()) + "=" + format(entry.getValue()))
+                    .collect(Collectors.toSet()));
+        }
+        if (value instanceof Collection<?> items) {
+            Stream<String> words = items.stream().map(this::format);
+            return items.isEmpty()
+                    ? "none"
+                    : (items instanceof Set<?> ? words.sorted() : words).collect(Collectors.joining(" "));
+        }
+        return drawnName(value.toString());
+    }
+
+    /** Only drawn words, which end in four hexadecimal digits: a number or a server may equal a given value by chance. */
+    private String drawnName(String word) {
+        return given.values().entrySet().stream()
+                .filter(entry -> entry.getValue().equals(word) && word.matches(".*[a-z].*-[0-9a-f]{4}"))
+                .map(entry -> "$" + entry.getKey())
+                .findFirst()
+                .orElse(word);
+    }
+}

@@ -1,0 +1,27 @@
+package quorumbook.repl.classroom.protocol;
+
+/**
+ * The paths of the learners' endpoint. Each request has a bearer token: the join code for {@link #JOIN}, and the learner's token
+ * otherwise. No path names a learner, so a request can only concern its sender.
+ */
+public final class Endpoints {
+    /** POST a {@link JoinRequest}; returns a {@link Welcome}. */
+    public static final String JOIN = "/v1/join";
+
+    /** GET returns a {@link Welcome}; DELETE leaves the class. */
+    public static final String MEMBERSHIP = "/v1/membership";
+
+    /** POST a {@link ProgressUpdate}. */
+    public static final String PROGRESS = "/v1/progress";
+
+    /** PUT a {@link HelpRequest} to raise the hand; DELETE lowers it. */
+    public static final String HAND = "/v1/hand";
+
+    /** PUT the text of a submission, with the exercise's id appended to the path. */
+    public static final String SUBMISSIONS = "/v1/submissions/";
+
+    /** GET with {@code ?after=ID} returns an {@link Inbox}, as a long poll. */
+    public static final String INBOX = "/v1/inbox";
+
+    private Endpoints() {}
+}

@@ -1,0 +1,18 @@
+package quorumbook.repl.classroom.protocol;
+
+import java.time.Instant;
+import java.util.List;
+
+/** Messages of the teacher, the oldest first. */
+public record Inbox(List<Message> messages) {
+    public Inbox {
+        messages = List.copyOf(messages);
+    }
+
+    /** Its text is safe to show, on whichever side it was created. Ids grow from 1. */
+    public record Message(int id, Instant sent, String text) {
+        public Message {
+            text = SafeText.line(text, Limits.MESSAGE_LENGTH);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package quorumbook.repl.classroom.protocol;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import quorumbook.repl.file.PrivateFiles;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The JSON of messages and of stored files. Unknown fields are ignored, so a later release can add some. */
+public final class Json {
+    private static final int FILE_VERSION = 1;
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
+
+    private Json() {}
+
+    public static byte[] encode(Record message) {
+        return MAPPER.writeValueAsBytes(message);
+    }
+
+    /** @throws IOException if the bytes are not such a message */
+    public static <T extends Record> T decode(byte[] json, Class<T> type) throws IOException {
+        return convert(parse(json), type);
+    }
+
+    /** Writes the record with a field {@code version}, atomically and durably, for the owner only. */
+    public static void writeFile(Path file, Record content) throws IOException {
+        ObjectNode fields = MAPPER.valueToTree(content);
+        JsonNode versioned =
+                MAPPER.createObjectNode().put("version", FILE_VERSION).setAll(fields);
+        PrivateFiles.write(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(versioned));
+    }
+
+    /** @throws IOException with a message that names the file */
+    public static <T extends Record> T readFile(Path file, Class<T> type) throws IOException {
+        byte[] json = Files.readAllBytes(file);
+        try {
+            JsonNode content = parse(json);
+            int version = content.path("version").asInt(0);
+            if (version != FILE_VERSION) {
+                throw new IOException("it has version " + version + ", and this Quorumbook reads " + FILE_VERSION);
+            }
+            return convert(content, type);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static JsonNode parse(byte[] json) throws IOException {
+        try {
+            JsonNode tree = MAPPER.readTree(json);
+            if (!tree.isObject()) {
+                throw new IOException("it is not a JSON object");
+            }
+            return tree;
+        } catch (JacksonException e) {
+            throw new IOException("it is not valid JSON", e);
+        }
+    }
+
+    private static <T extends Record> T convert(JsonNode tree, Class<T> type) throws IOException {
+        try {
+            return MAPPER.treeToValue(tree, type);
+        } catch (JacksonException e) {
+            throw new IOException("a field is missing or invalid", e);
+        }
+    }
+}

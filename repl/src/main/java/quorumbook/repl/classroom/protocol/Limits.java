@@ -1,0 +1,29 @@
+package quorumbook.repl.classroom.protocol;
+
+import java.time.Duration;
+
+/** The limits that docs/classroom.md states. Lengths of text are in Unicode code points. */
+public final class Limits {
+    public static final int LEARNERS = 500;
+    public static final int WRONG_JOINS_PER_MINUTE = 10;
+    public static final int REQUEST_BURST = 120;
+    public static final int REQUESTS_PER_SECOND = 5;
+    public static final int REQUEST_BYTES = 64 * 1024;
+    public static final int RESPONSE_BYTES = 1024 * 1024;
+
+    /** What {@code grade} reads at most. */
+    public static final int SUBMISSION_BYTES = 256 * 1024;
+
+    public static final int STORED_BYTES_PER_LEARNER = 8 * 1024 * 1024;
+    public static final int NAME_LENGTH = 60;
+    public static final int MESSAGE_LENGTH = 500;
+    public static final int PREDICTION_LENGTH = 80;
+    public static final int SHARED_LINES = 40;
+    public static final int SHARED_LINE_LENGTH = 200;
+    public static final int EXERCISES_PER_UPDATE = 50;
+
+    /** How long the teacher's process holds a request for messages while there are none. */
+    public static final Duration LONG_POLL = Duration.ofSeconds(15);
+
+    private Limits() {}
+}

@@ -1,0 +1,40 @@
+package quorumbook.repl.classroom.protocol;
+
+/** The teacher's process refuses a request. The message is for the learner, and is the body of the response. */
+public final class RefusedException extends RuntimeException {
+    public static final int INVALID = 400;
+    public static final int UNAUTHORIZED = 401;
+    public static final int FULL = 409;
+    public static final int LEFT = 410;
+    public static final int TOO_LARGE = 413;
+    public static final int TOO_MANY_REQUESTS = 429;
+    public static final int UNAVAILABLE = 503;
+
+    private static final long serialVersionUID = 1L;
+    private static final int FIRST_SERVER_ERROR = 500;
+
+    private final int status;
+
+    public RefusedException(int status, String reason) {
+        super(reason);
+        this.status = status;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public String reason() {
+        return String.valueOf(getMessage());
+    }
+
+    /** Whether the same request may succeed later. */
+    public boolean isTemporary() {
+        return status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_ERROR;
+    }
+
+    /** Whether no request with this token can succeed until the learner joins again. */
+    public boolean endsMembership() {
+        return status == UNAUTHORIZED || status == LEFT;
+    }
+}

@@ -1,0 +1,18 @@
+package quorumbook.repl.classroom.protocol;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a workbook learns when it connects.
+ *
+ * @param name the learner's name in the class, which has a number if it was taken
+ * @param exercises the ids of the exercises of the teacher's course
+ * @param knownMistakes the digests of the wrong answers that have a name; a workbook sends no other digest
+ */
+public record Welcome(String name, List<String> exercises, Set<String> knownMistakes) {
+    public Welcome {
+        exercises = List.copyOf(exercises);
+        knownMistakes = Set.copyOf(knownMistakes);
+    }
+}

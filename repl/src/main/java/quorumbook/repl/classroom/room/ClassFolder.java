@@ -1,0 +1,120 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import quorumbook.repl.file.PrivateFiles;
+
+/** The layout of a class's folder, locked for this process. The system releases the lock however the process ends. */
+public final class ClassFolder implements AutoCloseable {
+    /** Closing a second channel to the lock file would release this JVM's lock on POSIX systems. */
+    private static final Set<Path> OPEN_HERE = ConcurrentHashMap.newKeySet();
+
+    private static final String STATE = "private";
+
+    private final Path root;
+    private final Path realRoot;
+    private final FileChannel lock;
+
+    private ClassFolder(Path root, Path realRoot, FileChannel lock) {
+        this.root = root;
+        this.realRoot = realRoot;
+        this.lock = lock;
+    }
+
+    /** Whether the path is new, empty or a class's folder. In any other, we would change the rights of somebody's files. */
+    public static boolean isUsable(Path root) throws IOException {
+        if (!Files.isDirectory(root)) {
+            return !Files.exists(root);
+        }
+        return Files.exists(root.resolve(STATE).resolve("lock"))
+                || names(root).stream().allMatch(name -> name.startsWith(".") || name.equals(STATE));
+    }
+
+    /** Creates the folder if necessary. */
+    public static ClassFolder open(Path root) throws IOException {
+        Path state = PrivateFiles.folder(root.resolve(STATE));
+        Path realRoot = root.toRealPath();
+        if (!OPEN_HERE.add(realRoot)) {
+            throw inUse();
+        }
+        ClassFolder folder;
+        try {
+            folder = new ClassFolder(
+                    root,
+                    realRoot,
+                    FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        } catch (IOException e) {
+            OPEN_HERE.remove(realRoot);
+            throw e;
+        }
+        try {
+            if (folder.lock.tryLock() == null) {
+                throw inUse();
+            }
+            for (Path each : List.of(folder.learners(), folder.submissions(), folder.earlier())) {
+                PrivateFiles.folder(each);
+            }
+            return folder;
+        } catch (IOException e) {
+            folder.close();
+            throw e;
+        }
+    }
+
+    private static IOException inUse() {
+        return new IOException(
+                "another quorumbook classroom is using this folder. End it, or name another folder with --dir");
+    }
+
+    /** The latest submission of each learner and exercise, in the layout that {@code grade} reads. */
+    public Path submissions() {
+        return root.resolve("submissions");
+    }
+
+    /** Submissions that were replaced. */
+    Path earlier() {
+        return root.resolve("earlier");
+    }
+
+    public Path settings() {
+        return root.resolve(STATE).resolve("settings.json");
+    }
+
+    public Path keyStore() {
+        return root.resolve(STATE).resolve("server.p12");
+    }
+
+    Path messages() {
+        return root.resolve(STATE).resolve("messages.json");
+    }
+
+    Path learners() {
+        return root.resolve(STATE).resolve("learners");
+    }
+
+    /** The names in a folder; none if the teacher has removed it. */
+    static List<String> names(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(each -> each.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            lock.close();
+        } finally {
+            OPEN_HERE.remove(realRoot);
+        }
+    }
+}

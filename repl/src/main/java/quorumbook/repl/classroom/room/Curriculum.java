@@ -1,0 +1,102 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.Lab;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Syllabus;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.report.KnownMistakes;
+
+/**
+ * The teacher's course, as far as the class needs it. Ids that a workbook reports count only if they are in it.
+ *
+ * @param lessons the short name of each lesson, by its id
+ * @param exercises in the order of the syllabus
+ */
+public record Curriculum(Map<String, String> lessons, List<Exercise> exercises) {
+    private static final int DEFAULT_MINUTES = 15;
+
+    public Curriculum {
+        lessons = Map.copyOf(lessons);
+        exercises = List.copyOf(exercises);
+    }
+
+    /**
+     * An exercise.
+     *
+     * @param estimate the time that the syllabus gives for it
+     * @param claims what each check claims, by its id
+     * @param questions the text of each question, by its id, in the exercise's order
+     * @param mistakes the wrong answers that have a name, by their digest
+     */
+    public record Exercise(
+            String id,
+            String name,
+            String track,
+            Duration estimate,
+            Map<String, String> claims,
+            Map<String, String> questions,
+            Map<String, List<KnownMistakes.Mistake>> mistakes) {}
+
+    public static Curriculum of(Book book) {
+        Map<String, String> lessons = new HashMap<>();
+        List<Exercise> exercises = new ArrayList<>();
+        Map<Path, Optional<KnownMistakes>> answers = new HashMap<>();
+        for (Syllabus.Track track : book.syllabus().tracks()) {
+            List<Syllabus.Entry> entries = track.chapters().stream()
+                    .flatMap(chapter -> chapter.entries().stream())
+                    .toList();
+            for (Syllabus.Entry entry : entries) {
+                LessonId id = entry.id();
+                lessons.put(id.toString(), book.syllabus().shortName(id));
+                book.lab(id)
+                        .ifPresent(lab -> exercises.add(new Exercise(
+                                id.toString(),
+                                book.syllabus().shortName(id),
+                                track.title(),
+                                Duration.ofMinutes(entry.minutes().orElse(DEFAULT_MINUTES)),
+                                claims(lab),
+                                new LinkedHashMap<>(lab.questions()),
+                                answers.computeIfAbsent(book.answers(id), Curriculum::mistakesIn)
+                                        .map(known -> known.byDigest(id.toString()))
+                                        .orElse(Map.of()))));
+            }
+        }
+        return new Curriculum(lessons, exercises);
+    }
+
+    private static Map<String, String> claims(Lab lab) {
+        Map<String, String> claims = new LinkedHashMap<>();
+        lab.checks().forEach(check -> claims.put(check.id(), check.claim()));
+        return claims;
+    }
+
+    private static Optional<KnownMistakes> mistakesIn(Path answers) {
+        try {
+            return Optional.of(KnownMistakes.in(answers));
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            // Without the answers, the page still names the checks that fail.
+            return Optional.empty();
+        }
+    }
+
+    public Optional<Exercise> exercise(String id) {
+        return exercises.stream().filter(each -> each.id().equals(id)).findFirst();
+    }
+
+    Set<String> mistakeDigests() {
+        return exercises.stream()
+                .flatMap(each -> each.mistakes().keySet().stream())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,72 @@
+package quorumbook.repl.classroom.room;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+
+/**
+ * Everything that is stored of one learner, except their submissions.
+ *
+ * @param exercises those that they have opened, by id
+ * @param handedIn the ids of the exercises for which a submission is stored
+ */
+public record Learner(
+        Identity identity,
+        boolean left,
+        Activity activity,
+        Map<String, ExerciseProgress> exercises,
+        Set<String> handedIn,
+        Optional<Hand> hand) {
+    public Learner {
+        exercises = Map.copyOf(exercises);
+        handedIn = Set.copyOf(handedIn);
+    }
+
+    /**
+     * What never changes after joining.
+     *
+     * @param name unique in the class
+     * @param folder the name of their folder of submissions
+     * @param tokenHash SHA-256, so that a copy of the file does not let anybody act as them
+     */
+    public record Identity(int id, String name, String folder, String tokenHash) {}
+
+    public record Hand(Instant raised, HelpRequest request) {}
+
+    static Learner joined(Identity identity, Instant now) {
+        return new Learner(identity, false, Activity.opened("", now), Map.of(), Set.of(), Optional.empty());
+    }
+
+    public Optional<ExerciseProgress> progress(String exercise) {
+        return Optional.ofNullable(exercises.get(exercise));
+    }
+
+    Learner withLeft(boolean hasLeft) {
+        return new Learner(identity, hasLeft, activity, exercises, handedIn, hasLeft ? Optional.empty() : hand);
+    }
+
+    Learner withActivity(Activity next) {
+        return new Learner(identity, left, next, exercises, handedIn, hand);
+    }
+
+    Learner withProgress(ExerciseProgress progress) {
+        Map<String, ExerciseProgress> next = new HashMap<>(exercises);
+        next.put(progress.exercise(), progress);
+        return new Learner(identity, left, activity, next, handedIn, hand);
+    }
+
+    Learner withHandedIn(String exercise) {
+        Set<String> next = new TreeSet<>(handedIn);
+        next.add(exercise);
+        return new Learner(identity, left, activity, exercises, next, hand);
+    }
+
+    Learner withHand(Optional<Hand> next) {
+        return new Learner(identity, left, activity, exercises, handedIn, next);
+    }
+}

@@ -1,0 +1,45 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.function.UnaryOperator;
+import quorumbook.repl.classroom.protocol.Json;
+
+/** A learner with their file. Each has its own lock, so that the fsyncs of different learners run side by side. */
+public final class Member {
+    private final Path file;
+    private volatile Learner learner;
+    private volatile Instant lastHeard;
+
+    Member(Path file, Learner learner, Instant lastHeard) {
+        this.file = file;
+        this.learner = learner;
+        this.lastHeard = lastHeard;
+    }
+
+    public Learner.Identity identity() {
+        return learner.identity();
+    }
+
+    Learner learner() {
+        return learner;
+    }
+
+    Instant lastHeard() {
+        return lastHeard;
+    }
+
+    void heard(Instant now) {
+        lastHeard = now;
+    }
+
+    /** The new state becomes visible only once it is on the disk. */
+    synchronized void update(UnaryOperator<Learner> change) throws IOException {
+        Learner next = change.apply(learner);
+        if (!next.equals(learner)) {
+            Json.writeFile(file, next);
+            learner = next;
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.JoinRequest;
+import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.ProgressUpdate;
+import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.classroom.protocol.Welcome;
+import quorumbook.repl.file.Sha256;
+
+/** The learners of a class. When a method returns, its change is on the disk. Safe for concurrent use. */
+public final class Room {
+    private final ClassFolder folder;
+    private final Curriculum curriculum;
+    private final InstantSource clock;
+    private final Runnable onChange;
+    private final Map<String, Member> byTokenHash = new ConcurrentHashMap<>();
+    private int lastId;
+
+    private Room(ClassFolder folder, Curriculum curriculum, InstantSource clock, Runnable onChange) {
+        this.folder = folder;
+        this.curriculum = curriculum;
+        this.clock = clock;
+        this.onChange = onChange;
+    }
+
+    /** A learner, and when their workbook last sent a request. */
+    public record Presence(Learner learner, Instant lastHeard) {}
+
+    /** @param warnings gets a sentence for each learner's file that cannot be read; the class opens without that learner */
+    public static Room open(
+            ClassFolder folder,
+            Curriculum curriculum,
+            InstantSource clock,
+            Runnable onChange,
+            Consumer<String> warnings)
+            throws IOException {
+        Room room = new Room(folder, curriculum, clock, onChange);
+        for (String name : ClassFolder.names(folder.learners())) {
+            if (name.matches("\\d{1,9}\\.json")) {
+                room.lastId = Math.max(room.lastId, Integer.parseInt(name.replace(".json", "")));
+                room.load(folder.learners().resolve(name), warnings);
+            }
+        }
+        return room;
+    }
+
+    private void load(Path file, Consumer<String> warnings) {
+        try {
+            Learner learner = Json.readFile(file, Learner.class);
+            Instant written = Files.getLastModifiedTime(file).toInstant();
+            byTokenHash.put(learner.identity().tokenHash(), new Member(file, learner, written));
+        } catch (IOException e) {
+            warnings.accept(e.getMessage() + ". That learner has to /join again. Their submissions stay.");
+        }
+    }
+
+    public Curriculum curriculum() {
+        return curriculum;
+    }
+
+    public List<Presence> snapshot() {
+        return byTokenHash.values().stream()
+                .map(member -> new Presence(member.learner(), member.lastHeard()))
+                .toList();
+    }
+
+    /** Only the token decides who somebody is. A known one returns to its place, and a name that is taken gets a number. */
+    public synchronized Member join(JoinRequest request) throws IOException {
+        if (!request.token().matches("[A-Za-z0-9_-]{22,64}")) {
+            throw new RefusedException(RefusedException.INVALID, "The token of this request is not valid.");
+        }
+        String tokenHash = Sha256.of(request.token());
+        Member known = byTokenHash.get(tokenHash);
+        if (known != null) {
+            known.heard(clock.instant());
+            update(known, learner -> learner.withLeft(false));
+            return known;
+        }
+        if (byTokenHash.size() >= Limits.LEARNERS) {
+            throw new RefusedException(
+                    RefusedException.FULL,
+                    "The class is full: it has " + Limits.LEARNERS + " learners. Tell your teacher.");
+        }
+        Learner learner = Learner.joined(newIdentity(name(request), tokenHash), clock.instant());
+        Path file = folder.learners().resolve(learner.identity().id() + ".json");
+        Json.writeFile(file, learner);
+        lastId = learner.identity().id();
+        Member member = new Member(file, learner, clock.instant());
+        byTokenHash.put(tokenHash, member);
+        onChange.run();
+        return member;
+    }
+
+    private static String name(JoinRequest request) {
+        try {
+            return SafeText.name(request.name());
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(RefusedException.INVALID, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Learner.Identity newIdentity(String name, String tokenHash) throws IOException {
+        // Folders on the disk count too: their learner's file may be unreadable.
+        Set<String> taken = new HashSet<>();
+        ClassFolder.names(folder.submissions()).forEach(each -> taken.add(FolderNames.folded(each)));
+        byTokenHash
+                .values()
+                .forEach(each -> taken.add(FolderNames.folded(each.identity().folder())));
+        String base = FolderNames.of(name, curriculum);
+        if (!taken.contains(FolderNames.folded(base))) {
+            return new Learner.Identity(lastId + 1, name, base, tokenHash);
+        }
+        int number = 2;
+        while (taken.contains(FolderNames.folded(base + "-" + number))) {
+            number++;
+        }
+        return new Learner.Identity(lastId + 1, name + " (" + number + ")", base + "-" + number, tokenHash);
+    }
+
+    /** The learner with that token, who counts as connected from now. */
+    public Member authenticate(String token) {
+        Member member = byTokenHash.get(Sha256.of(token));
+        if (member == null) {
+            throw new RefusedException(RefusedException.UNAUTHORIZED, "The class does not know this workbook.");
+        }
+        if (member.learner().left()) {
+            throw new RefusedException(RefusedException.LEFT, "You have left the class.");
+        }
+        member.heard(clock.instant());
+        return member;
+    }
+
+    public Welcome welcome(Member member) {
+        List<String> exercises =
+                curriculum.exercises().stream().map(Curriculum.Exercise::id).toList();
+        return new Welcome(member.identity().name(), exercises, curriculum.mistakeDigests());
+    }
+
+    public void leave(Member member) throws IOException {
+        update(member, learner -> learner.withLeft(true));
+    }
+
+    public void report(Member member, ProgressUpdate update) throws IOException {
+        update(member, learner -> ProgressMerge.apply(learner, update, curriculum, clock.instant()));
+    }
+
+    /** A learner who rewords their question keeps their place in the queue. */
+    public void raiseHand(Member member, HelpRequest request) throws IOException {
+        update(member, learner -> {
+            Instant raised = learner.hand().map(Learner.Hand::raised).orElseGet(clock::instant);
+            return learner.withHand(Optional.of(new Learner.Hand(raised, request)));
+        });
+    }
+
+    public void lowerHand(int learnerId) throws IOException {
+        for (Member member : byTokenHash.values()) {
+            if (member.identity().id() == learnerId) {
+                update(member, learner -> learner.withHand(Optional.empty()));
+            }
+        }
+    }
+
+    public void handIn(Member member, String exerciseId, byte[] submission) throws IOException {
+        Curriculum.Exercise exercise = curriculum
+                .exercise(exerciseId)
+                .orElseThrow(() -> new RefusedException(
+                        RefusedException.INVALID,
+                        "The class's course has no such exercise. Ask your teacher which --course to use."));
+        synchronized (member) {
+            new SubmissionStore(folder).store(member.identity(), exercise, submission);
+            update(member, learner -> learner.withHandedIn(exercise.id()));
+        }
+    }
+
+    private void update(Member member, UnaryOperator<Learner> change) throws IOException {
+        member.update(change);
+        onChange.run();
+    }
+}

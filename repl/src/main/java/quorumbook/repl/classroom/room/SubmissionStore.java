@@ -1,0 +1,60 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.file.PrivateFiles;
+
+/** Writes submissions. The caller must not write two of the same learner at once. */
+record SubmissionStore(ClassFolder folder) {
+    /** A small file takes a whole block, so the quota also bounds the number of files. */
+    private static final int BLOCK_BYTES = 4096;
+
+    /** Copies the version before to {@code earlier/} first, so that a crash at any point leaves every acknowledged version. */
+    void store(Learner.Identity learner, Curriculum.Exercise exercise, byte[] submission) throws IOException {
+        Path own = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
+        Path earlier = PrivateFiles.folder(folder.earlier()).resolve(learner.folder());
+        Path file = own.resolve(exercise.id() + ".jsh");
+        if (Files.exists(file)) {
+            byte[] before = Files.readAllBytes(file);
+            if (!Arrays.equals(before, submission)) {
+                requireSpace(size(own) + size(earlier) + submission.length);
+                PrivateFiles.write(nextVersion(earlier, exercise), before);
+            }
+        }
+        // Also if it is unchanged: the process that wrote it may have been killed before its last fsync.
+        PrivateFiles.write(file, submission);
+    }
+
+    private static void requireSpace(long bytes) {
+        if (bytes > Limits.STORED_BYTES_PER_LEARNER) {
+            throw new RefusedException(
+                    RefusedException.TOO_LARGE,
+                    "Your versions exceed " + Limits.STORED_BYTES_PER_LEARNER / (1024 * 1024)
+                            + " MiB, so the one before"
+                            + " stays. Ask your teacher to remove your earlier versions, then hand in again.");
+        }
+    }
+
+    private static Path nextVersion(Path earlier, Curriculum.Exercise exercise) {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> earlier.resolve(exercise.id() + "." + number + ".jsh"))
+                .filter(file -> !Files.exists(file))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static long size(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return 0;
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.mapToLong(file -> Math.max(BLOCK_BYTES, file.toFile().length()))
+                    .sum();
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package quorumbook.repl.classroom.server;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Consumer;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.classroom.room.Announcements;
+import quorumbook.repl.classroom.room.ClassFolder;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.http.PageGuard;
+import quorumbook.repl.http.PageUpdates;
+import quorumbook.repl.http.WebServer;
+import quorumbook.repl.tls.ServerIdentity;
+
+/** A running class. The page has a server of its own, so nothing on the learners' port can lead to it. */
+public final class ClassroomServer implements Closeable {
+    /** Bounds how often a large grid is rendered, and how often the browser has to lay it out. */
+    private static final Duration BETWEEN_UPDATES = Duration.ofMillis(200);
+
+    private final Deque<Closeable> resources = new ArrayDeque<>();
+    private final Invitation invitation;
+    private final URI page;
+    private final Path submissions;
+
+    /**
+     * Opens the class in {@code root}, or creates it there.
+     *
+     * @param warnings gets sentences for the teacher, also later and from other threads
+     * @throws IOException with a message that can follow "The class cannot start:"
+     */
+    public ClassroomServer(
+            Path root, Curriculum curriculum, ListenOptions listen, InstantSource clock, Consumer<String> warnings)
+            throws IOException, InterruptedException {
+        try {
+            ClassFolder folder = ClassFolder.open(root);
+            resources.push(folder::close);
+            submissions = folder.submissions();
+            Settings settings = Settings.loadOrCreate(folder.settings());
+            Optional<Invitation> previous = Optional.of(settings.invitation())
+                    .filter(text -> !text.isEmpty())
+                    .map(Invitation::parse);
+            ServerSocketChannel learnerSocket = bind(listen, previous);
+            resources.push(learnerSocket);
+            ServerSocketChannel pageSocket =
+                    Connectors.bindPreferring(InetAddress.getByName("127.0.0.1"), settings.pagePort());
+            resources.push(pageSocket);
+            ServerIdentity identity = ServerIdentity.loadOrCreate(folder.keyStore(), settings.keyStorePassword());
+            invitation = new Invitation(
+                    listen.host(previous.map(Invitation::host)),
+                    learnerSocket.socket().getLocalPort(),
+                    identity.pin(Invitation.PIN_BYTES),
+                    settings.joinCode());
+
+            PageUpdates updates = new PageUpdates(BETWEEN_UPDATES);
+            Room room = Room.open(folder, curriculum, clock, updates::signal, warnings);
+            Announcements announcements = new Announcements(folder, clock);
+            Json.writeFile(
+                    folder.settings(),
+                    settings.started(invitation, pageSocket.socket().getLocalPort()));
+            previous.filter(old -> !old.equals(invitation)).ifPresent(old -> warnings.accept(changed(old)));
+
+            LearnerEndpoint endpoint = new LearnerEndpoint(
+                    room,
+                    announcements,
+                    new AccessControl(room, settings.joinCode(), clock),
+                    storageWarning(root, clock, warnings));
+            WebServer learners = WebServer.start(config -> {
+                Connectors.tls(config, learnerSocket, identity.serverContext());
+                endpoint.install(config);
+            });
+            resources.push(learners::close);
+            PageGuard guard = new PageGuard(settings.pageToken());
+            WebServer teacher = WebServer.start(config -> {
+                Connectors.plain(config, pageSocket);
+                new TeacherPage(room, announcements, invitation, guard, updates, clock).install(config);
+            });
+            resources.push(teacher::close);
+            resources.push(updates::close);
+            page = guard.address(teacher);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Only a new class may move to another port: learners who have joined would not find it there. */
+    private static ServerSocketChannel bind(ListenOptions listen, Optional<Invitation> previous) throws IOException {
+        Optional<Integer> port = listen.port().or(() -> previous.map(Invitation::port));
+        try {
+            return port.isPresent()
+                    ? Connectors.bind(listen.address(), port.get())
+                    : Connectors.bindPreferring(listen.address(), Invitation.DEFAULT_PORT);
+        } catch (BindException e) {
+            throw new IOException(
+                    "it cannot listen on " + listen.address().getHostAddress()
+                            + port.map(each -> ", port " + each).orElse("") + " (" + e.getMessage()
+                            + "). --listen takes an address of this machine, and --port a free port",
+                    e);
+        }
+    }
+
+    private static String changed(Invitation previous) {
+        return "The invitation has changed; last time it was " + previous
+                + ". Learners who joined with that one have to"
+                + " /join again, unless you restart with the --listen and --port of that time.";
+    }
+
+    /** At most once a minute, since every workbook repeats its request. */
+    private static Consumer<Exception> storageWarning(Path root, InstantSource clock, Consumer<String> warnings) {
+        TokenBucket limit = new TokenBucket(1, Duration.ofMinutes(1), clock);
+        return failure -> {
+            if (limit.tryTake()) {
+                warnings.accept("Cannot write to " + root + " (" + failure.getMessage() + "). Free some disk space, or"
+                        + " correct its permissions. The workbooks keep what is unsent, and try again.");
+            }
+        };
+    }
+
+    public Invitation invitation() {
+        return invitation;
+    }
+
+    /** The address of the teacher's page, with its secret. */
+    public URI page() {
+        return page;
+    }
+
+    /** The folder to give to {@code grade}. */
+    public Path submissions() {
+        return submissions;
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!resources.isEmpty()) {
+            resources.pop().close();
+        }
+    }
+}

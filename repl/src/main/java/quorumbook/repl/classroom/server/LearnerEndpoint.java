@@ -1,0 +1,123 @@
+package quorumbook.repl.classroom.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.util.Objects;
+import java.util.function.Consumer;
+import quorumbook.repl.classroom.protocol.Endpoints;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.JoinRequest;
+import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.ProgressUpdate;
+import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.classroom.room.Announcements;
+import quorumbook.repl.classroom.room.Member;
+import quorumbook.repl.classroom.room.Room;
+
+/**
+ * The routes that workbooks call. None of them returns anything of another learner.
+ *
+ * @param storageFailures is told when a change could not be written
+ */
+record LearnerEndpoint(
+        Room room, Announcements announcements, AccessControl access, Consumer<Exception> storageFailures) {
+    void install(JavalinConfig config) {
+        config.routes.post(Endpoints.JOIN, request -> {
+            access.checkJoin(request.ip(), bearer(request));
+            respond(request, room.welcome(access.withinRate(room.join(read(request, JoinRequest.class)))));
+        });
+        config.routes.get(Endpoints.MEMBERSHIP, request -> respond(request, room.welcome(sender(request))));
+        config.routes.delete(Endpoints.MEMBERSHIP, request -> room.leave(sender(request)));
+        config.routes.post(
+                Endpoints.PROGRESS, request -> room.report(sender(request), read(request, ProgressUpdate.class)));
+        config.routes.put(Endpoints.HAND, request -> room.raiseHand(sender(request), read(request, HelpRequest.class)));
+        config.routes.delete(
+                Endpoints.HAND,
+                request -> room.lowerHand(sender(request).identity().id()));
+        config.routes.put(
+                Endpoints.SUBMISSIONS + "<exercise>",
+                request -> room.handIn(
+                        sender(request), request.pathParam("exercise"), body(request, Limits.SUBMISSION_BYTES)));
+        config.routes.get(Endpoints.INBOX, this::poll);
+        config.routes.exception(RefusedException.class, (refusal, request) -> refuse(request, refusal));
+        config.routes.exception(IOException.class, this::notStored);
+        config.routes.exception(InvalidPathException.class, this::notStored);
+    }
+
+    private void poll(Context request) {
+        sender(request);
+        String after = Objects.requireNonNullElse(request.queryParam("after"), "");
+        if (!after.matches("\\d{1,9}")) {
+            throw new RefusedException(RefusedException.INVALID, "The parameter 'after' must be a message's id, or 0.");
+        }
+        request.future(() -> announcements
+                .awaitAfter(Integer.parseInt(after), Limits.LONG_POLL)
+                .thenAccept(inbox -> respond(request, inbox)));
+    }
+
+    private Member sender(Context request) {
+        return access.authenticate(bearer(request));
+    }
+
+    private static String bearer(Context request) {
+        return Objects.requireNonNullElse(request.header("Authorization"), "").replaceFirst("^Bearer ", "");
+    }
+
+    private static <T extends Record> T read(Context request, Class<T> type) {
+        byte[] body = body(request, Limits.REQUEST_BYTES);
+        try {
+            return Json.decode(body, type);
+        } catch (IOException e) {
+            throw new RefusedException(
+                    RefusedException.INVALID,
+                    "The class cannot read this request: " + e.getMessage()
+                            + ". Use your teacher's version of Quorumbook.");
+        }
+    }
+
+    /** Counts the bytes that arrive, since a chunked request states no length. */
+    private static byte[] body(Context request, int limit) {
+        byte[] body;
+        try {
+            body = request.bodyInputStream().readNBytes(limit + 1);
+        } catch (IOException e) {
+            // Not a failure of the disk, which is what an IOException from a route means.
+            throw new RefusedException(RefusedException.UNAVAILABLE, "The request did not arrive completely.");
+        }
+        if (body.length > limit) {
+            throw new RefusedException(
+                    RefusedException.TOO_LARGE, "It is larger than the limit of " + limit / 1024 + " KiB.");
+        }
+        return body;
+    }
+
+    private void notStored(Exception failure, Context request) {
+        storageFailures.accept(failure);
+        refuse(
+                request,
+                new RefusedException(
+                        RefusedException.UNAVAILABLE, "Your teacher's computer cannot write to its disk."));
+    }
+
+    private static void refuse(Context request, RefusedException refusal) {
+        respond(
+                request.status(refusal.status()),
+                "text/plain; charset=utf-8",
+                refusal.reason().getBytes(UTF_8));
+    }
+
+    private static void respond(Context request, Record message) {
+        respond(request, "application/json", Json.encode(message));
+    }
+
+    /** A workbook ignores a body of unknown length. */
+    private static void respond(Context request, String type, byte[] body) {
+        request.res().setContentLength(body.length);
+        request.contentType(type).result(body);
+    }
+}

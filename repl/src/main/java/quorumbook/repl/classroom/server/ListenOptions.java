@@ -1,0 +1,64 @@
+package quorumbook.repl.classroom.server;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Where the learners' endpoint listens.
+ *
+ * @param port 0 for any free one; without it, the port of the last start, or else the default
+ * @param advertise the host that the invitation names, if it is not the address
+ */
+public record ListenOptions(InetAddress address, Optional<Integer> port, Optional<String> advertise) {
+    /** Bridges of containers and virtual machines, and VPNs, which a classroom's network seldom reaches. */
+    private static final Pattern VIRTUAL =
+            Pattern.compile("(docker|br-|bridge|veth|virbr|vmnet|vbox|u?tun|wg|tailscale).*");
+
+    /** The host for the invitation; {@code previous} stays if it is still one of the addresses that are listened on. */
+    String host(Optional<String> previous) throws IOException {
+        if (advertise.isPresent()) {
+            return advertise.get();
+        }
+        return address.isAnyLocalAddress() ? choose(networkAddresses(), previous) : literal(address);
+    }
+
+    static String choose(List<String> addresses, Optional<String> previous) throws IOException {
+        return previous.filter(addresses::contains)
+                .or(() -> addresses.stream().findFirst())
+                .orElseThrow(() -> new IOException("this machine has no IPv4 address on a network. Connect it, or name"
+                        + " the address for the invitation with --advertise"));
+    }
+
+    /** This machine's IPv4 addresses beyond loopback, the likeliest first. */
+    public static List<String> networkAddresses() throws IOException {
+        List<NetworkInterface> interfaces = Collections.list(NetworkInterface.getNetworkInterfaces());
+        interfaces.sort(Comparator.comparing((NetworkInterface each) ->
+                        VIRTUAL.matcher(each.getName()).matches())
+                .thenComparingInt(NetworkInterface::getIndex));
+        List<String> addresses = new ArrayList<>();
+        for (NetworkInterface each : interfaces) {
+            if (each.isUp() && !each.isLoopback()) {
+                each.inetAddresses()
+                        .filter(address -> address instanceof Inet4Address && !address.isLinkLocalAddress())
+                        .forEach(address -> addresses.add(address.getHostAddress()));
+            }
+        }
+        return addresses;
+    }
+
+    /** The scope of an IPv6 address names an interface of this machine, and means nothing on another. */
+    private static String literal(InetAddress address) {
+        return address instanceof Inet6Address
+                ? "[" + address.getHostAddress().replaceFirst("%.*", "") + "]"
+                : address.getHostAddress();
+    }
+}

@@ -1,0 +1,75 @@
+package quorumbook.repl.classroom.server;
+
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Objects;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.room.Announcements;
+import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.classroom.view.Dashboard;
+import quorumbook.repl.classroom.view.PageModel;
+import quorumbook.repl.classroom.view.ViewOptions;
+import quorumbook.repl.http.Assets;
+import quorumbook.repl.http.PageGuard;
+import quorumbook.repl.http.PageUpdates;
+import quorumbook.repl.http.Templates;
+import quorumbook.repl.timeline.Timeline;
+
+/** The routes of the teacher's page. */
+record TeacherPage(
+        Room room,
+        Announcements announcements,
+        Invitation invitation,
+        PageGuard guard,
+        PageUpdates updates,
+        InstantSource clock) {
+    private static final String TEXT = "text/plain; charset=utf-8";
+
+    void install(JavalinConfig config) {
+        guard.install(config);
+        Assets.serve(config, guard, Timeline.class, "picture.css");
+        Assets.serve(config, guard, TeacherPage.class, "classroom.css", "classroom.js");
+        config.routes.get(guard.path(""), this::page);
+        config.routes.sse(guard.path("events"), client -> {
+            ViewOptions options = options(client.ctx());
+            updates.stream(client, () -> Templates.render("classroom/dashboard.jte", dashboard(options)));
+        });
+        config.routes.post(guard.path("messages"), request -> {
+            announcements.send(request.body());
+            updates.signal();
+        });
+        config.routes.delete(
+                guard.path("hands/{learner}"),
+                request -> room.lowerHand(Integer.parseInt(request.pathParam("learner"))));
+        config.routes.exception(
+                IllegalArgumentException.class,
+                (wrong, request) -> request.status(HttpStatus.BAD_REQUEST)
+                        .contentType(TEXT)
+                        .result(String.valueOf(wrong.getMessage())));
+        config.routes.exception(
+                IOException.class,
+                (failure, request) -> request.status(HttpStatus.SERVICE_UNAVAILABLE)
+                        .contentType(TEXT)
+                        .result("The class's folder cannot be written. Free some disk space, and try again."));
+    }
+
+    private void page(Context request) {
+        ViewOptions options = options(request);
+        PageModel page =
+                new PageModel(invitation.toString(), room.curriculum().exercises(), options, dashboard(options));
+        request.contentType("text/html; charset=utf-8").result(Templates.render("classroom/page.jte", page));
+    }
+
+    private Dashboard dashboard(ViewOptions options) {
+        return Dashboard.of(room.curriculum(), room.snapshot(), announcements.after(0), options, clock.instant());
+    }
+
+    private static ViewOptions options(Context request) {
+        return new ViewOptions(
+                request.queryParamMap().containsKey("projector"),
+                Objects.requireNonNullElse(request.queryParam("exercise"), ""));
+    }
+}

@@ -1,0 +1,73 @@
+package quorumbook.repl.classroom.view;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.room.Learner;
+
+/** The learners whom the teacher may want to visit. In projector mode the entries have no names and no typed text. */
+public record Attention(List<Hand> hands, List<Stuck> stuck, List<NotStarted> notStarted) {
+    /** @param learner the learner's id; 0 in projector mode */
+    public record Hand(int learner, String name, String lesson, String waiting, String question, List<String> lines) {}
+
+    public record Stuck(String name, String lesson, String time, String detail) {}
+
+    /** @param where the lesson that they are in, or that they are away */
+    public record NotStarted(String name, String where) {}
+
+    static Attention of(List<LearnerStatus> learners, Optional<Curriculum.Exercise> focus, boolean projector) {
+        List<Hand> hands = learners.stream()
+                .filter(each -> each.learner().hand().isPresent())
+                .sorted(Comparator.comparing(
+                        each -> each.learner().hand().orElseThrow().raised()))
+                .map(each -> hand(each, projector))
+                .toList();
+        List<Stuck> stuck = learners.stream()
+                .filter(each -> each.stuckFor().isPresent())
+                .sorted(Comparator.comparing(each -> each.learner().activity().advanced()))
+                .map(each -> stuck(each, projector))
+                .toList();
+        List<NotStarted> notStarted = learners.stream()
+                .filter(each -> focus.filter(exercise -> !each.state(exercise).isStarted())
+                        .isPresent())
+                .map(each -> new NotStarted(projector ? "" : each.name(), where(each, focus)))
+                .toList();
+        return new Attention(hands, stuck, notStarted);
+    }
+
+    private static String where(LearnerStatus status, Optional<Curriculum.Exercise> focus) {
+        if (!status.isConnected()) {
+            return "away";
+        }
+        return focus.filter(status::hasOpen).isPresent() ? "has it open" : "in " + status.lesson();
+    }
+
+    private static Hand hand(LearnerStatus status, boolean projector) {
+        Learner.Hand hand = status.learner().hand().orElseThrow();
+        String waiting = Wording.duration(status.since(hand.raised()));
+        return projector
+                ? new Hand(0, "", status.lesson(), waiting, "", List.of())
+                : new Hand(
+                        status.learner().identity().id(),
+                        status.name(),
+                        status.lesson(),
+                        waiting,
+                        hand.request().question(),
+                        hand.request().lines());
+    }
+
+    private static Stuck stuck(LearnerStatus status, boolean projector) {
+        ExerciseProgress progress =
+                status.learner().progress(status.learner().activity().lesson()).orElseThrow();
+        String detail = progress.lastCheck()
+                .flatMap(check -> check.failed().stream().findFirst())
+                .orElse(progress.checks() == 0 ? "no check yet" : Wording.count(progress.checks(), "check"));
+        return new Stuck(
+                projector ? "" : status.name(),
+                status.lesson(),
+                Wording.duration(status.stuckFor().orElseThrow()),
+                detail);
+    }
+}

@@ -1,0 +1,112 @@
+package quorumbook.repl.classroom.view;
+
+import java.text.Collator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.repl.classroom.protocol.Inbox;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.room.Room;
+
+/**
+ * The part of the teacher's page that changes. In projector mode this model holds no name, so no template can show one.
+ *
+ * @param learners how many have joined and not left
+ * @param focus the short name of the exercise that {@code shares}, the predictions and "not started" refer to
+ * @param lastMessage the teacher's latest message with its age, or empty
+ */
+public record Dashboard(
+        boolean projector,
+        int learners,
+        int connected,
+        String focus,
+        List<Share> shares,
+        int handedIn,
+        Attention attention,
+        List<CommonFailure> failures,
+        List<Histogram> predictions,
+        Grid grid,
+        String lastMessage) {
+    private static final int MOST_FAILURES = 8;
+
+    /** How many learners are in one state of the exercise in focus. */
+    public record Share(CellState state, String label, int learners) {}
+
+    public static Dashboard of(
+            Curriculum curriculum, List<Room.Presence> room, Inbox sent, ViewOptions options, Instant now) {
+        List<LearnerStatus> all = room.stream()
+                .map(each -> new LearnerStatus(each.learner(), each.lastHeard(), curriculum, now))
+                .sorted(Comparator.comparing(LearnerStatus::name, Collator.getInstance(Locale.ROOT)))
+                .toList();
+        List<LearnerStatus> members = where(all, each -> !each.learner().left());
+        Optional<Curriculum.Exercise> chosen = curriculum.exercise(options.exercise());
+        Optional<Curriculum.Exercise> focus = chosen.or(() -> mostOpen(curriculum, members));
+        return new Dashboard(
+                options.projector(),
+                members.size(),
+                where(members, LearnerStatus::isConnected).size(),
+                focus.map(Curriculum.Exercise::name).orElse(""),
+                focus.map(exercise -> shares(exercise, members)).orElse(List.of()),
+                focus.map(exercise -> where(
+                                        all, each -> each.learner().handedIn().contains(exercise.id()))
+                                .size())
+                        .orElse(0),
+                Attention.of(members, focus, options.projector()),
+                chosen.map(exercise -> CommonFailure.in(exercise, members))
+                        .orElseGet(() -> currentFailures(curriculum, members)),
+                focus.map(exercise -> Histogram.of(exercise, members)).orElse(List.of()),
+                Grid.of(curriculum, all, focus, options.projector()),
+                options.projector() ? "" : lastMessage(sent, now));
+    }
+
+    /** Learners who are away decide only if nobody is connected. Of equals, the first in the syllabus wins. */
+    private static Optional<Curriculum.Exercise> mostOpen(Curriculum curriculum, List<LearnerStatus> members) {
+        List<LearnerStatus> connected = where(members, LearnerStatus::isConnected);
+        List<LearnerStatus> counted = connected.isEmpty() ? members : connected;
+        return curriculum.exercises().stream()
+                .sorted(Comparator.comparingInt(exercise ->
+                        -where(counted, each -> each.hasOpen(exercise)).size()))
+                .findFirst();
+    }
+
+    private static List<Share> shares(Curriculum.Exercise exercise, List<LearnerStatus> members) {
+        List<Share> shares = new ArrayList<>();
+        for (CellState state : List.of(CellState.PASSED, CellState.FAILED, CellState.UNKNOWN, CellState.WORKING)) {
+            int count = where(members, each -> each.state(exercise) == state).size();
+            if (count > 0 || state != CellState.UNKNOWN) {
+                shares.add(new Share(state, state.label(), count));
+            }
+        }
+        int notStarted =
+                where(members, each -> !each.state(exercise).isStarted()).size();
+        shares.add(new Share(CellState.OPENED, "not started", notStarted));
+        return shares;
+    }
+
+    /** Of every exercise, for the learners who are working on it now. */
+    private static List<CommonFailure> currentFailures(Curriculum curriculum, List<LearnerStatus> members) {
+        return curriculum.exercises().stream()
+                .flatMap(exercise ->
+                        CommonFailure.in(exercise, where(members, each -> each.isConnected() && each.hasOpen(exercise)))
+                                .stream())
+                .sorted(Comparator.comparingInt(CommonFailure::learners).reversed())
+                .limit(MOST_FAILURES)
+                .toList();
+    }
+
+    private static String lastMessage(Inbox sent, Instant now) {
+        return sent.messages().stream()
+                .reduce((earlier, later) -> later)
+                .map(last -> "Sent " + Wording.duration(Duration.between(last.sent(), now)) + " ago: " + last.text())
+                .orElse("");
+    }
+
+    private static List<LearnerStatus> where(List<LearnerStatus> learners, Predicate<LearnerStatus> condition) {
+        return learners.stream().filter(condition).toList();
+    }
+}

@@ -1,0 +1,120 @@
+package quorumbook.repl.classroom.view;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.room.Curriculum;
+
+/** A row for each learner and a column for each exercise. */
+public record Grid(List<Track> tracks, List<Column> columns, List<Row> rows) {
+    public record Track(String title, int columns) {}
+
+    public record Column(String exercise, String name, boolean inFocus) {}
+
+    /**
+     * One learner.
+     *
+     * @param key identifies the row between updates
+     * @param flag "hand", "stuck", "away", "left" or empty
+     */
+    public record Row(int key, String name, String flag, String flagText, List<Cell> cells) {}
+
+    /** @param description empty for an exercise that was never opened, which keeps a large grid small */
+    public record Cell(String symbol, String cssClass, String description) {}
+
+    /** @param learners sorted by name */
+    static Grid of(
+            Curriculum curriculum,
+            List<LearnerStatus> learners,
+            Optional<Curriculum.Exercise> focus,
+            boolean projector) {
+        Map<String, Integer> tracks = new LinkedHashMap<>();
+        curriculum.exercises().forEach(each -> tracks.merge(each.track(), 1, Integer::sum));
+        List<Column> columns = curriculum.exercises().stream()
+                .map(each -> new Column(
+                        each.id(),
+                        each.name(),
+                        focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
+                .toList();
+        return new Grid(
+                tracks.entrySet().stream()
+                        .map(each -> new Track(each.getKey(), each.getValue()))
+                        .toList(),
+                columns,
+                projector ? anonymousRows(learners) : namedRows(learners));
+    }
+
+    private static List<Row> namedRows(List<LearnerStatus> learners) {
+        return learners.stream()
+                .sorted(Comparator.comparing(each -> each.learner().left()))
+                .map(each -> {
+                    String flag = flag(each);
+                    String text = flag.equals("away") ? "away " + Wording.duration(each.since(each.lastHeard())) : flag;
+                    return new Row(each.learner().identity().id(), each.name(), flag, text, cells(each));
+                })
+                .toList();
+    }
+
+    /** Sorted by progress and without flags: the alphabet, or a hand that the room can see, would tell whose row it is. */
+    private static List<Row> anonymousRows(List<LearnerStatus> learners) {
+        List<Row> rows = new ArrayList<>();
+        learners.stream()
+                .filter(each -> !each.learner().left())
+                .sorted(Comparator.comparingLong((LearnerStatus each) -> -passed(each))
+                        .thenComparing(each -> each.learner().identity().tokenHash()))
+                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", cells(each))));
+        return rows;
+    }
+
+    private static long passed(LearnerStatus status) {
+        return status.learner().exercises().values().stream()
+                .filter(ExerciseProgress::passed)
+                .count();
+    }
+
+    private static String flag(LearnerStatus status) {
+        if (!status.isConnected()) {
+            return status.learner().left() ? "left" : "away";
+        }
+        if (status.learner().hand().isPresent()) {
+            return "hand";
+        }
+        return status.stuckFor().isPresent() ? "stuck" : "";
+    }
+
+    private static List<Cell> cells(LearnerStatus status) {
+        return status.curriculum().exercises().stream()
+                .map(each -> cell(status, each))
+                .toList();
+    }
+
+    private static Cell cell(LearnerStatus status, Curriculum.Exercise exercise) {
+        CellState state = status.state(exercise);
+        boolean handedIn = status.learner().handedIn().contains(exercise.id());
+        if (state == CellState.NOT_OPENED && !handedIn) {
+            return new Cell("", "", "");
+        }
+        List<String> facts = new ArrayList<>(List.of(state.label()));
+        status.learner().progress(exercise.id()).ifPresent(progress -> {
+            facts.add(Wording.count(progress.checks(), "check"));
+            facts.add(Wording.count(progress.hints(), "hint"));
+            progress.lastCheck()
+                    .filter(check -> state == CellState.FAILED)
+                    .ifPresent(check -> check.failed().forEach(id -> facts.add("fails " + id)));
+        });
+        String cssClass = state.cssClass();
+        if (handedIn) {
+            facts.add("handed in");
+            cssClass += " handed-in";
+        }
+        if (status.isConnected() && status.hasOpen(exercise)) {
+            facts.add("open now");
+            cssClass += " open-now";
+        }
+        return new Cell(state.symbol(), cssClass, exercise.name() + ": " + String.join(", ", facts));
+    }
+}

@@ -1,0 +1,150 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.room.ClassFolder;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.server.ClassroomServer;
+import quorumbook.repl.classroom.server.ListenOptions;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.terminal.PlainScreen;
+
+/** Runs the teacher's side of a class until the process is ended. */
+@Command(
+        name = "classroom",
+        description = "Run a class: see the learners' progress live, and collect their work.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Prints an invitation for /join and the address of your page, and runs until",
+            "Ctrl-C. The same command continues the same class."
+        })
+final class ClassroomCli implements Callable<Integer> {
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "The folder of this class: its keys, progress and submissions (default: classroom).")
+    private Path folder = Path.of("classroom");
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            description = "Accept learners at this address of this machine; 0.0.0.0 means all. Without it, only"
+                    + " workbooks on this machine can join.")
+    private String listen = "127.0.0.1";
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "The port for learners; 0 picks a free one (default: the last one, at first "
+                    + Invitation.DEFAULT_PORT + ").")
+    private Optional<Integer> port = Optional.empty();
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "HOST",
+            description = "The name or address in the invitation, if learners reach this machine by another one.")
+    private Optional<String> advertise = Optional.empty();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ListenOptions options = listenOptions();
+        Curriculum curriculum = Curriculum.of(Quorumbook.book(spec));
+        Screen screen = PlainScreen.ofStandardStreams();
+        try {
+            if (!ClassFolder.isUsable(folder)) {
+                throw Usage.wrong(
+                        spec, folder + " exists and is not a class's folder. Name a new or empty folder with --dir.");
+            }
+            try (ClassroomServer server = new ClassroomServer(
+                    folder,
+                    curriculum,
+                    options,
+                    InstantSource.system(),
+                    warning -> screen.show(Page.of(Span.warning(warning))))) {
+                screen.stream(Screen.Stream.OUT, instructions(server, options));
+                // Everything acknowledged is on the disk already, so a signal needs no handler.
+                new CountDownLatch(1).await();
+                return 0;
+            }
+        } catch (IOException e) {
+            // The JDK's own messages are often only the name of a file.
+            String reason = e instanceof FileSystemException
+                    ? e + ". Name a folder that you can write to with --dir"
+                    : e.getMessage();
+            screen.stream(Screen.Stream.ERR, "The class in " + folder + " cannot start: " + reason + ".\n");
+            return Quorumbook.TROUBLE;
+        }
+    }
+
+    private ListenOptions listenOptions() {
+        if (port.filter(number -> number < 0 || number > Invitation.MAX_PORT).isPresent()) {
+            throw Usage.wrong(spec, "--port takes a number from 0 to " + Invitation.MAX_PORT + ".");
+        }
+        if (advertise.filter(host -> !Invitation.isHost(host)).isPresent()) {
+            throw Usage.wrong(
+                    spec,
+                    "--advertise takes a host name or an address, without a port; write an IPv6 address in brackets.");
+        }
+        try {
+            return new ListenOptions(InetAddress.getByName(listen), port, advertise);
+        } catch (UnknownHostException e) {
+            throw Usage.wrong(
+                    spec,
+                    "--listen takes an address of this machine, or 0.0.0.0 for all, but got '" + listen
+                            + "'. The port goes in --port.");
+        }
+    }
+
+    /** Plain text, because a page would wrap the lines that people copy. */
+    private String instructions(ClassroomServer server, ListenOptions options) throws IOException {
+        String course =
+                Quorumbook.course(spec).map(path -> " --course " + quoted(path)).orElse("");
+        return """
+                Learners type:
+                  /join %s NAME
+                Your page (keep its address to yourself):
+                  %s
+                To grade what is handed in:
+                  quorumbook grade %s%s
+
+                %sCtrl-C ends the class. The same command continues it.
+                """.formatted(server.invitation(), server.page(), quoted(server.submissions()), course, reach(options));
+    }
+
+    private static String reach(ListenOptions options) throws IOException {
+        if (options.advertise().isPresent()) {
+            return "";
+        }
+        if (options.address().isLoopbackAddress()) {
+            return "Only workbooks on this machine can join. For a network, add --listen 0.0.0.0.\n";
+        }
+        List<String> addresses = options.address().isAnyLocalAddress() ? ListenOptions.networkAddresses() : List.of();
+        return addresses.size() < 2
+                ? ""
+                : "This machine has the addresses " + String.join(", ", addresses)
+                        + ".\nIf learners cannot connect, name the one of their network with --listen.\n";
+    }
+
+    private static String quoted(Path path) {
+        return path.toString().contains(" ") ? "\"" + path + "\"" : path.toString();
+    }
+}

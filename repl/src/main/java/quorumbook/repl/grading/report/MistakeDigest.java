@@ -1,0 +1,33 @@
+package quorumbook.repl.grading.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.repl.file.Sha256;
+
+/** A short hash of a {@link Fingerprint}. A workbook without the answers can compute it, and one with them can name it. */
+public final class MistakeDigest {
+    private static final int HEX_DIGITS = 16;
+
+    private MistakeDigest() {}
+
+    public static String of(List<Report.Judged> judged) {
+        List<Fingerprint.Failed> failed = new ArrayList<>();
+        for (Report.Judged each : judged) {
+            if (each.verdict() instanceof Verdict.Fail fail) {
+                failed.add(Fingerprint.Failed.of(each.check().id(), fail.expected(), fail.actual()));
+            }
+        }
+        return of(new Fingerprint(failed));
+    }
+
+    static String of(Fingerprint fingerprint) {
+        StringBuilder text = new StringBuilder();
+        // A fingerprint's texts have no line breaks, so the separator is unambiguous.
+        fingerprint
+                .failed()
+                .forEach(each -> text.append(String.join("\n", each.check(), each.expected(), each.actual(), "")));
+        return Sha256.of(text.toString()).substring(0, HEX_DIGITS);
+    }
+}

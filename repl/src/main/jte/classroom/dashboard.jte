@@ -1,0 +1,24 @@
+@import quorumbook.repl.classroom.view.Dashboard
+@param Dashboard board
+<section id="summary" aria-label="Summary">
+    <p class="focus"><b>${board.focus()}</b></p>
+    <div class="shares">
+        <div class="stack" aria-hidden="true">
+            @for(var share : board.shares())
+                @if(share.learners() > 0)
+                    <span class="${share.state().cssClass()}" style="flex-grow: ${share.learners()}"></span>
+                @endif
+            @endfor
+        </div>
+        <ul>
+            @for(var share : board.shares())
+                <li><span class="symbol ${share.state().cssClass()}" aria-hidden="true">${share.state().symbol()}</span> <b>${share.learners()}</b> ${share.label()}</li>
+            @endfor
+            <li><span class="symbol handed-in" aria-hidden="true"></span> <b>${board.handedIn()}</b> handed in</li>
+        </ul>
+    </div>
+    <p class="headcount"><b>${board.connected()}</b> of ${board.learners()} connected</p>
+</section>
+@template.classroom.attention(board)
+@template.classroom.discussion(board)
+@template.classroom.grid(board)

@@ -1,0 +1,42 @@
+@import quorumbook.repl.classroom.view.CellState
+@import quorumbook.repl.classroom.view.Dashboard
+@param Dashboard board
+!{var grid = board.grid();}
+<section id="grid" class="panel" aria-label="Learners and exercises">
+    <div id="grid-scroll" tabindex="0" role="group" aria-label="Grid, scrollable">
+        <table style="--columns: ${grid.columns().size()}">
+            <colgroup>
+                <col class="learner">
+                @for(var column : grid.columns())<col class="${column.inFocus() ? "in-focus" : ""}">@endfor
+            </colgroup>
+            <thead>
+            <tr class="tracks">
+                <td></td>
+                @for(var track : grid.tracks())<th colspan="${track.columns()}" scope="colgroup">${track.title()}</th>@endfor
+            </tr>
+            <tr class="exercises">
+                <td></td>
+                @for(var column : grid.columns())<th scope="col" class="${column.inFocus() ? "in-focus" : ""}" data-exercise="${column.exercise()}" title="${column.exercise()}"><span>${column.name()}</span></th>@endfor
+            </tr>
+            </thead>
+            <tbody>
+            @for(var row : grid.rows())
+                <%-- One line per row: white space between thousands of cells would double the page. --%>
+                <tr id="row-${row.key()}"><th scope="row"><div class="person"><bdi>${row.name()}</bdi>@if(!row.flag().isEmpty())<span class="flag ${row.flag()}">${row.flagText()}</span>@endif</div></th>@for(var cell : row.cells())<td class="${cell.cssClass()}" title="${cell.description()}">${cell.symbol()}</td>@endfor</tr>
+            @endfor
+            </tbody>
+        </table>
+        @if(grid.rows().isEmpty())
+            <p class="empty">Nobody has joined yet. Learners type the <code>/join</code> line above, with their name.</p>
+        @endif
+    </div>
+    <ul class="key" aria-label="Legend">
+        @for(var state : CellState.values())
+            @if(state != CellState.NOT_OPENED)
+                <li><span class="symbol ${state.cssClass()}">${state.symbol()}</span> ${state.label()}</li>
+            @endif
+        @endfor
+        <li><span class="symbol open-now"></span> open now</li>
+        <li><span class="symbol handed-in"></span> handed in</li>
+    </ul>
+</section>

@@ -1,0 +1,128 @@
+'use strict';
+
+const dashboard = document.getElementById('dashboard');
+const exercise = document.getElementById('exercise');
+const message = document.getElementById('message');
+const statusLine = document.getElementById('status');
+const projector = new URLSearchParams(location.search).has('projector');
+let events;
+
+// Updates change only the nodes that differ, so focus, selection, scroll positions and open details stay.
+
+function patch(node, wanted) {
+  if (node.isEqualNode(wanted)) return;
+  if (node.nodeType !== Node.ELEMENT_NODE) {
+    node.nodeValue = wanted.nodeValue;
+    return;
+  }
+  for (const name of node.getAttributeNames()) {
+    if (name !== 'open' && !wanted.hasAttribute(name)) node.removeAttribute(name);
+  }
+  for (const { name, value } of wanted.attributes) {
+    if (node.getAttribute(name) !== value) node.setAttribute(name, value);
+  }
+  patchChildren(node, wanted);
+}
+
+// Children with an id are matched by it, and the others by their position.
+function patchChildren(parent, wantedParent) {
+  const wantedIds = new Set([...wantedParent.children].map(child => child.id));
+  const byId = new Map();
+  for (const child of [...parent.children].filter(child => child.id)) {
+    if (wantedIds.has(child.id)) byId.set(child.id, child);
+    else child.remove();
+  }
+  let next = parent.firstChild;
+  const removeNext = () => {
+    const obsolete = next;
+    next = next.nextSibling;
+    obsolete.remove();
+  };
+  for (const wanted of [...wantedParent.childNodes]) {
+    const match = wanted.id ? byId.get(wanted.id) : next && !next.id && next.nodeName === wanted.nodeName && next;
+    if (!match) {
+      parent.insertBefore(wanted, next);
+      continue;
+    }
+    while (next !== match && !next.id) removeNext();
+    if (next === match) next = next.nextSibling;
+    else parent.insertBefore(match, next);
+    patch(match, wanted);
+  }
+  while (next) removeNext();
+}
+
+function show(html) {
+  const focused = document.activeElement;
+  const panel = focused.closest('.panel');
+  const template = document.createElement('template');
+  template.innerHTML = html;
+  patchChildren(dashboard, template.content);
+  if (panel && document.activeElement !== focused) {
+    (focused.isConnected ? focused : panel).focus({ preventScroll: true });
+  }
+}
+
+function query(forProjector) {
+  const parts = [];
+  if (forProjector) parts.push('projector');
+  if (exercise.value) parts.push('exercise=' + encodeURIComponent(exercise.value));
+  return parts.length ? '?' + parts.join('&') : '';
+}
+
+function connect() {
+  history.replaceState(null, '', './' + query(projector));
+  document.getElementById('mode').href = './' + query(!projector);
+  events?.close();
+  events = new EventSource('events' + query(projector));
+  let latest = null;
+  events.addEventListener('update', event => {
+    document.getElementById('offline').hidden = true;
+    // A slow or hidden page skips to the latest content.
+    if (latest === null) {
+      requestAnimationFrame(() => {
+        show(latest);
+        latest = null;
+      });
+    }
+    latest = event.data;
+  });
+  events.addEventListener('error', () => (document.getElementById('offline').hidden = false));
+}
+
+async function request(method, path, body) {
+  try {
+    const response = await fetch(path, { method, body });
+    statusLine.textContent = response.ok ? '' : await response.text();
+    return response.ok;
+  } catch {
+    statusLine.textContent = 'That was not done: quorumbook classroom does not answer.';
+    return false;
+  }
+}
+
+let sending = false;
+document.getElementById('announce').addEventListener('submit', async event => {
+  event.preventDefault();
+  if (sending) return;
+  sending = true;
+  const text = message.value;
+  if (await request('POST', 'messages', text)) {
+    if (message.value === text) message.value = '';
+    statusLine.textContent = 'Sent.';
+  }
+  sending = false;
+});
+message.addEventListener('input', () => (statusLine.textContent = ''));
+
+dashboard.addEventListener('click', event => {
+  const target = event.target.closest('[data-lower], [data-exercise]');
+  if (target?.dataset.lower) {
+    request('DELETE', 'hands/' + target.dataset.lower);
+  } else if (target) {
+    exercise.value = exercise.value === target.dataset.exercise ? '' : target.dataset.exercise;
+    connect();
+  }
+});
+exercise.addEventListener('change', connect);
+connect();

@@ -1,0 +1,110 @@
+package quorumbook.repl.classroom;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import quorumbook.repl.classroom.learner.ClassroomClient;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.server.ClassroomServer;
+import quorumbook.repl.classroom.server.ListenOptions;
+import quorumbook.repl.file.PrivateFiles;
+import quorumbook.repl.http.Secrets;
+
+/** The teacher's two servers in the test's JVM, on loopback. */
+public final class LocalClass implements AutoCloseable {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+
+    /** Generating a key takes a second, so all tests use the first one. */
+    private static final Map<String, byte[]> KEY_FILES = new ConcurrentHashMap<>();
+
+    public final Fixtures.ManualClock clock = new Fixtures.ManualClock();
+    public final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final Path folder;
+    private final Curriculum course;
+    private ClassroomServer server;
+
+    public LocalClass(Path folder) throws IOException, InterruptedException {
+        this(folder, Fixtures.COURSE);
+    }
+
+    LocalClass(Path folder, Curriculum course) throws IOException, InterruptedException {
+        this.folder = folder;
+        this.course = course;
+        synchronized (KEY_FILES) {
+            for (Map.Entry<String, byte[]> each : KEY_FILES.entrySet()) {
+                PrivateFiles.write(folder.resolve(each.getKey()), each.getValue());
+            }
+            server = start(Optional.of(0));
+            for (String name : List.of("private/settings.json", "private/server.p12")) {
+                KEY_FILES.putIfAbsent(name, Files.readAllBytes(folder.resolve(name)));
+            }
+        }
+        warnings.clear();
+    }
+
+    private ClassroomServer start(Optional<Integer> port) throws IOException, InterruptedException {
+        ListenOptions listen = new ListenOptions(InetAddress.getByName("127.0.0.1"), port, Optional.empty());
+        return new ClassroomServer(folder, course, listen, clock, warnings::add);
+    }
+
+    /** Starts it again after {@link #close}. */
+    public void reopen() throws IOException, InterruptedException {
+        server = start(Optional.empty());
+    }
+
+    public void reopen(int port) throws IOException, InterruptedException {
+        server = start(Optional.of(port));
+    }
+
+    public Invitation invitation() {
+        return server.invitation();
+    }
+
+    public URI page() {
+        return server.page();
+    }
+
+    public Path submissions() {
+        return server.submissions();
+    }
+
+    public ClassroomClient join(String name) throws IOException, InterruptedException {
+        ClassroomClient client = new ClassroomClient(invitation(), Secrets.create());
+        client.join(name);
+        return client;
+    }
+
+    public String html() throws IOException, InterruptedException {
+        return request("GET", page(), "").body();
+    }
+
+    public HttpResponse<String> announce(String text) throws IOException, InterruptedException {
+        return request("POST", page().resolve("messages"), text);
+    }
+
+    public static HttpResponse<String> request(String method, URI address, String body)
+            throws IOException, InterruptedException {
+        return HTTP.send(
+                HttpRequest.newBuilder(address)
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}

@@ -1,0 +1,218 @@
+package quorumbook.repl.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.repl.classroom.learner.ClassroomClient;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.protocol.HelpRequest;
+import quorumbook.repl.classroom.protocol.JoinRequest;
+import quorumbook.repl.classroom.protocol.ProgressUpdate;
+import quorumbook.repl.classroom.room.ClassFolder;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.room.Member;
+import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.http.Secrets;
+import quorumbook.repl.timeline.Browser;
+
+/** The teacher's page in Chromium. It leaves screenshots in {@code target/screenshots}; docs/classroom.md shows one. */
+class TeacherPageIT {
+    private static final Path SCREENSHOTS = Fixtures.HOME.resolve("repl/target/screenshots");
+    private static Browser browser;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void start(@TempDir Path profile) throws Exception {
+        browser = Browser.need("teacher's page", profile);
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    private static void open(LocalClass teacher, String query, int width) throws InterruptedException {
+        browser.open(
+                teacher.page().resolve(query),
+                Map.of("width", width, "height", width * 9 / 16, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    private static String value(String expression) {
+        return browser.value("String(" + expression + ")").asString();
+    }
+
+    private static void shows(String selector, String text) throws InterruptedException {
+        eventuallyContains(() -> value("document.querySelector('" + selector + "').textContent"), text);
+    }
+
+    private static void press(String key, int code, String text) {
+        browser.ask(
+                "Input.dispatchKeyEvent",
+                Map.of("type", "keyDown", "key", key, "windowsVirtualKeyCode", code, "text", text));
+        browser.ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key, "windowsVirtualKeyCode", code));
+    }
+
+    private static void tabTo(String id) {
+        for (int presses = 0;
+                presses < 30 && !value("document.activeElement.id").equals(id);
+                presses++) {
+            press("Tab", 9, "");
+        }
+        assertThat(value("document.activeElement.id")).isEqualTo(id);
+    }
+
+    @Test
+    void thirtyLearnersFitAProjectorAndItsModeHasNoNames() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            MadeUpClass.join(teacher);
+            for (String mode : List.of("teacher", "projector")) {
+                for (int width : List.of(1280, 1920)) {
+                    open(teacher, mode.equals("projector") ? "?projector" : "", width);
+                    for (String scheme : List.of("light", "dark")) {
+                        browser.prefer(scheme);
+                        browser.picture(SCREENSHOTS.resolve("classroom-" + mode + "-" + width + "-" + scheme + ".png"));
+                    }
+
+                    assertThat(value("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"))
+                            .isEqualTo(width + "," + width * 9 / 16);
+                    assertThat(
+                                    value(
+                                            "(grid => grid.scrollWidth <= grid.clientWidth)(document.querySelector('#grid-scroll'))"))
+                            .isEqualTo("true");
+                    assertThat(value("document.querySelectorAll('tbody tr').length"))
+                            .isEqualTo("30");
+                    assertThat(value("document.body.textContent"))
+                            .contains("not grades", "more-data-wins", "Which one leads?");
+                    assertThat(value("document.documentElement.outerHTML").contains(MadeUpClass.SURNAME))
+                            .isEqualTo(mode.equals("teacher"));
+                }
+            }
+            teacher.join("Late " + MadeUpClass.SURNAME);
+            shows("#summary", "of 31 connected");
+            assertThat(value("document.documentElement.outerHTML")).doesNotContain(MadeUpClass.SURNAME);
+            assertThat(browser.heard("Runtime.exceptionThrown")).isEmpty();
+            assertThat(browser.heard("Network.requestWillBeSent"))
+                    .allSatisfy(sent -> assertThat(sent.at("/request/url").asString())
+                            .matches("(http://127\\.0\\.0\\.1:|data:).*"));
+        }
+    }
+
+    @Test
+    void withThreeHundredLearnersAndFortyTwoExercisesEveryPanelStaysOnScreenAndKeepsItsScrollPosition()
+            throws Exception {
+        List<Curriculum.Exercise> exercises = new ArrayList<>(Fixtures.COURSE.exercises());
+        while (exercises.size() < 42) {
+            String name = "extra-" + exercises.size();
+            exercises.add(new Curriculum.Exercise(
+                    "more/" + name, name, "More", Duration.ofMinutes(5), Map.of(), Map.of(), Map.of()));
+        }
+        Curriculum course = new Curriculum(Fixtures.COURSE.lessons(), exercises);
+        fill(course, 299);
+        try (LocalClass teacher = new LocalClass(folder, course)) {
+            open(teacher, "", 1280);
+            browser.prefer("light");
+            browser.value("document.querySelector('#grid-scroll').scrollTop = 1000");
+
+            teacher.join("Zoe");
+
+            shows("#summary", "of 300 connected");
+            browser.picture(SCREENSHOTS.resolve("classroom-large.png"));
+            assertThat(value("document.querySelector('#grid-scroll').scrollTop"))
+                    .isEqualTo("1000");
+            assertThat(value("[...document.querySelectorAll('.panel')].map(panel => panel.getBoundingClientRect())"
+                            + ".every(box => box.height > 50 && box.bottom <= innerHeight && box.right <= innerWidth)"))
+                    .isEqualTo("true");
+        }
+    }
+
+    /** Writes the learners without the network, which would need a client for each. */
+    private void fill(Curriculum course, int learners) throws IOException {
+        List<ExerciseProgress> passed = course.exercises().stream()
+                .skip(1)
+                .limit(30)
+                .map(exercise -> Fixtures.passed(exercise.id()))
+                .toList();
+        try (ClassFolder stored = ClassFolder.open(folder)) {
+            Room room = Room.open(stored, course, InstantSource.system(), () -> {}, warning -> {});
+            for (int number = 1; number <= learners; number++) {
+                Member member = room.join(new JoinRequest("Learner " + number, Secrets.create()));
+                room.report(member, new ProgressUpdate(Fixtures.TREE, true, passed));
+                if (number % 10 == 0) {
+                    room.raiseHand(member, new HelpRequest("A question", List.of()));
+                }
+            }
+        }
+    }
+
+    @Test
+    void itWorksByKeyboardAndUpdatesKeepFocusAndAHalfTypedMessage() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            ClassroomClient ana = teacher.join("Ana");
+            ClassroomClient ben = teacher.join("<i>Ben</i>");
+            ana.raiseHand(new HelpRequest("first", List.of()));
+            ben.raiseHand(new HelpRequest("second", List.of("<img src=x>")));
+            open(teacher, "", 1280);
+
+            tabTo("lower-2");
+            press("Tab", 9, "");
+            press("Enter", 13, "\r");
+            ana.lowerHand();
+            shows("#hands", "Raised hands 1");
+            assertThat(value("[document.activeElement.tagName, document.querySelector('details').open]"))
+                    .isEqualTo("SUMMARY,true");
+            assertThat(value("document.querySelectorAll('main i, main img').length"))
+                    .isEqualTo("0");
+
+            tabTo("message");
+            browser.ask("Input.insertText", Map.of("text", "Five min"));
+            teacher.join("Cy");
+            shows("#grid", "Cy");
+            browser.ask("Input.insertText", Map.of("text", "utes left"));
+            press("Enter", 13, "\r");
+            assertThat(ana.poll(0).await().messages()).extracting("text").containsExactly("Five minutes left");
+
+            browser.value("document.querySelector('#mode').focus()");
+            tabTo("lower-2");
+            press("Enter", 13, "\r");
+            shows("#hands", "Raised hands 0");
+            assertThat(value("document.activeElement.id")).isEqualTo("hands");
+
+            browser.value("document.querySelector('#exercise').focus()");
+            press("ArrowDown", 40, "");
+            press("ArrowDown", 40, "");
+            shows("#summary", "node-kinds");
+            assertThat(value("document.querySelector('#mode').href"))
+                    .endsWith("?projector&exercise=zookeeper%2Fnode-kinds");
+        }
+    }
+
+    @Test
+    void anOpenPageSaysThatItIsOutOfDateAndReconnectsAfterARestart() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            open(teacher, "", 1280);
+            teacher.close();
+            eventuallyContains(() -> value("document.querySelector('#offline').hidden"), "false");
+
+            teacher.reopen();
+            teacher.join("Ana");
+
+            shows("#grid", "Ana");
+            assertThat(value("document.querySelector('#offline').hidden")).isEqualTo("true");
+        }
+    }
+}
