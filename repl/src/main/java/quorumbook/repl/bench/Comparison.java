@@ -43,6 +43,7 @@ public final class Comparison {
         List<Contest> contests = new ArrayList<>();
         contests.add(new StartUp(program, book.syllabus().first().name()));
         contests.add(new Snippets());
+        contests.add(new Classroom(program.places(), book));
         for (Backend backend : Backends.all()) {
             if (choice == RuntimeChoice.AUTO || choice.word().equals(backend.name())) {
                 contests.add(

@@ -40,6 +40,16 @@ final class Memory {
         return sum;
     }
 
+    /** The most megabytes that the process has had resident at once. */
+    static double peakOf(long pid) throws IOException {
+        Matcher peak = Pattern.compile("(?m)^VmHWM:\\s+(\\d+) kB")
+                .matcher(Files.readString(PROC.resolve(Long.toString(pid)).resolve("status")));
+        if (!peak.find()) {
+            throw new IOException("no VmHWM of process " + pid);
+        }
+        return Long.parseLong(peak.group(1)) / 1024.0;
+    }
+
     private static List<ProcessHandle> servers() {
         Predicate<ProcessHandle> isServer = process -> process.info()
                 .commandLine()
