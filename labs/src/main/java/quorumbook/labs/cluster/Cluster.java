@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -130,6 +131,11 @@ public interface Cluster extends Rival.Running {
      * @param path relative to the data folder, with forward slashes
      */
     Optional<byte[]> dataFile(NodeId node, String path);
+
+    /** The size of a {@link #dataFile} in bytes; empty if there is none, or if the runtime would have to read it. */
+    default OptionalLong dataFileSize(NodeId node, String path) {
+        return OptionalLong.empty();
+    }
 
     /** The node's configuration file, as written. */
     String configuration(NodeId node);

@@ -30,6 +30,18 @@ public final class PartitionLook {
      */
     public static List<PartitionSight> all(Admin admin, Map<Integer, Endpoint> brokers, Duration patience)
             throws ExecutionException, InterruptedException, TimeoutException {
+        return all(admin, brokers, patience, ReplicaOffsets.FetchAt.LOG_START);
+    }
+
+    /** Like {@link #all}, for repeated use: it fetches no stored records, which would count towards a consumer quota. */
+    public static List<PartitionSight> withoutRecords(Admin admin, Map<Integer, Endpoint> brokers, Duration patience)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        return all(admin, brokers, patience, ReplicaOffsets.FetchAt.LOG_END);
+    }
+
+    private static List<PartitionSight> all(
+            Admin admin, Map<Integer, Endpoint> brokers, Duration patience, ReplicaOffsets.FetchAt fetchAt)
+            throws ExecutionException, InterruptedException, TimeoutException {
         Collection<String> names = admin.listTopics().names().get(patience.toMillis(), TimeUnit.MILLISECONDS);
         Map<String, TopicDescription> topics =
                 admin.describeTopics(names).allTopicNames().get(patience.toMillis(), TimeUnit.MILLISECONDS);
@@ -43,7 +55,7 @@ public final class PartitionLook {
         Map<Integer, Map<TopicPartition, ReplicaOffsets>> offsets = new HashMap<>();
         held.forEach((broker, partitions) -> {
             if (brokers.containsKey(broker)) {
-                offsets.put(broker, ReplicaOffsets.of(brokers.get(broker), partitions, patience));
+                offsets.put(broker, ReplicaOffsets.of(brokers.get(broker), partitions, patience, fetchAt));
             }
         });
         List<PartitionSight> sights = new ArrayList<>();

@@ -47,13 +47,24 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
 
     /** Of each of the partitions, of which the broker holds a copy; empty if it does not answer in time. */
     static Map<TopicPartition, ReplicaOffsets> of(Endpoint broker, List<TopicPartition> partitions, Duration patience) {
+        return of(broker, partitions, patience, FetchAt.LOG_START);
+    }
+
+    /** Where the fetch that asks for the high watermark begins. At the log's end it returns no records. */
+    enum FetchAt {
+        LOG_START,
+        LOG_END
+    }
+
+    static Map<TopicPartition, ReplicaOffsets> of(
+            Endpoint broker, List<TopicPartition> partitions, Duration patience, FetchAt fetchAt) {
         try (Socket socket = new Socket()) {
             int millis = (int) patience.toMillis();
             socket.connect(new InetSocketAddress(broker.host(), broker.port()), millis);
             socket.setSoTimeout(millis);
             Map<TopicPartition, Long> starts = offsets(socket, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
             Map<TopicPartition, Long> ends = offsets(socket, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
-            Map<TopicPartition, Long> marks = highWatermarks(socket, starts);
+            Map<TopicPartition, Long> marks = highWatermarks(socket, fetchAt == FetchAt.LOG_END ? ends : starts);
             return partitions.stream()
                     .collect(Collectors.toMap(
                             partition -> partition,

@@ -36,7 +36,7 @@ final class TxnLog {
     private TxnLog() {}
 
     /** One transaction: the fields of its header, and what it did. */
-    private record Txn(long session, int request, Zxid zxid, Instant at, int type, byte[] body) {}
+    record Txn(long session, int request, Zxid zxid, Instant at, int type, byte[] body) {}
 
     /** The last transaction that was written completely. */
     static Optional<Zxid> last(byte[] file) {
@@ -70,7 +70,7 @@ final class TxnLog {
                 : Stream.empty();
     }
 
-    private static <T extends Record> T read(byte[] bytes, T record) {
+    static <T extends Record> T read(byte[] bytes, T record) {
         try {
             record.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(bytes)), "");
             return record;
@@ -79,7 +79,7 @@ final class TxnLog {
         }
     }
 
-    private static List<Txn> all(byte[] file) {
+    static List<Txn> all(byte[] file) {
         ByteBuffer buffer = ByteBuffer.wrap(file);
         List<Txn> all = new ArrayList<>();
         try {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
@@ -201,12 +202,25 @@ final class Node {
     }
 
     Optional<byte[]> dataFile(String path) throws IOException {
+        Path file = inDataFolder(path);
+        return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+    }
+
+    OptionalLong dataFileSize(String path) {
+        try {
+            return OptionalLong.of(Files.size(inDataFolder(path)));
+        } catch (IOException missing) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private Path inDataFolder(String path) {
         Path data = disk.data();
         Path file = data.resolve(path).normalize();
         if (!file.startsWith(data)) {
             throw new ClusterException(path + " leads out of the data folder of " + id() + ".");
         }
-        return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        return file;
     }
 
     /** Ends the process at once, whatever its condition, without waiting. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -229,6 +230,11 @@ final class ProcessCluster implements Cluster {
         } catch (IOException e) {
             throw new ClusterException("Cannot read " + path + " of " + id + " (" + e.getMessage() + ").", e);
         }
+    }
+
+    @Override
+    public OptionalLong dataFileSize(NodeId id, String path) {
+        return node(id).dataFileSize(path);
     }
 
     @Override

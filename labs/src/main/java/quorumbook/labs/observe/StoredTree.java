@@ -1,0 +1,147 @@
+package quorumbook.labs.observe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.txn.CreateContainerTxn;
+import org.apache.zookeeper.txn.CreateTTLTxn;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.MultiTxn;
+import org.apache.zookeeper.txn.SetDataTxn;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The znodes of a ZooKeeper server, rebuilt from its snapshot and transaction logs. Reading them with a client would open a
+ * session, which takes a zxid and can decide an election. ZooKeeper's own {@code DataTree} needs the server's metrics library.
+ *
+ * @param zxid the last transaction that the tree includes
+ * @param znodes by path
+ */
+public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
+    /** How many bytes of a znode's data are kept. */
+    public static final int PREVIEW_BYTES = 64;
+
+    private static final Pattern FILE = Pattern.compile(
+            "(?:Creating new log file: |Snapshotting: .*|Reading snapshot .*)((?:log|snapshot)\\.\\p{XDigit}+)$");
+
+    /**
+     * One znode.
+     *
+     * @param preview the beginning of its data, read as UTF-8
+     * @param size of its data, in bytes
+     * @param owner the session of an ephemeral znode, else 0
+     */
+    public record Entry(String preview, int size, int version, long owner) {
+        static Entry of(byte @Nullable [] data, int version, long owner) {
+            return data == null
+                    ? new Entry("", 0, version, owner)
+                    : new Entry(
+                            new String(data, 0, Math.min(data.length, PREVIEW_BYTES), UTF_8),
+                            data.length,
+                            version,
+                            owner);
+        }
+    }
+
+    /** The snapshot or transaction log that a line of a server log names. */
+    public static Optional<String> fileNamedIn(String logLine) {
+        Matcher file = FILE.matcher(logLine);
+        return file.find() ? Optional.of(file.group(1)) : Optional.empty();
+    }
+
+    /**
+     * Empty if there is no complete snapshot to begin with.
+     *
+     * @param files names from {@link #fileNamedIn}; those that no longer exist are skipped
+     * @param disk the content of a file by its name
+     * @param committed later transactions are left out: a log also has proposals that may never be committed
+     */
+    public static Optional<StoredTree> read(
+            Collection<String> files, Function<String, Optional<byte[]>> disk, Zxid committed) {
+        for (String snapshot : newestFirst(files, "snapshot.", committed)) {
+            Optional<SortedMap<String, Entry>> znodes = disk.apply(snapshot).flatMap(SnapshotFile::znodes);
+            if (znodes.isPresent()) {
+                Zxid last = zxidOf(snapshot);
+                for (byte[] log : logsAfter(last, newestFirst(files, "log.", committed), disk)) {
+                    for (TxnLog.Txn txn : TxnLog.all(log)) {
+                        if (txn.zxid().compareTo(last) > 0 && txn.zxid().compareTo(committed) <= 0) {
+                            apply(znodes.get(), txn.session(), txn.type(), txn.body());
+                            last = txn.zxid();
+                        }
+                    }
+                }
+                return Optional.of(new StoredTree(last, Collections.unmodifiableSortedMap(znodes.get())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Oldest first. A log is named after its first transaction, so one that began before the snapshot is needed too. */
+    private static List<byte[]> logsAfter(Zxid snapshot, List<String> logs, Function<String, Optional<byte[]>> disk) {
+        List<byte[]> needed = new ArrayList<>();
+        for (String log : logs) {
+            Optional<byte[]> content = disk.apply(log);
+            content.ifPresent(bytes -> needed.add(0, bytes));
+            if (content.isPresent() && zxidOf(log).compareTo(snapshot) <= 0) {
+                break;
+            }
+        }
+        return needed;
+    }
+
+    private static List<String> newestFirst(Collection<String> files, String prefix, Zxid committed) {
+        return files.stream()
+                .filter(file -> file.startsWith(prefix) && zxidOf(file).compareTo(committed) <= 0)
+                .sorted(Comparator.comparing(StoredTree::zxidOf).reversed())
+                .toList();
+    }
+
+    private static Zxid zxidOf(String file) {
+        return Zxid.parse(file.substring(file.indexOf('.') + 1));
+    }
+
+    private static void apply(Map<String, Entry> znodes, long session, int type, byte[] body) {
+        switch (type) {
+            case OpCode.create, OpCode.create2 -> {
+                CreateTxn txn = TxnLog.read(body, new CreateTxn());
+                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, txn.getEphemeral() ? session : 0));
+            }
+            case OpCode.createContainer -> {
+                CreateContainerTxn txn = TxnLog.read(body, new CreateContainerTxn());
+                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, 0));
+            }
+            case OpCode.createTTL -> {
+                CreateTTLTxn txn = TxnLog.read(body, new CreateTTLTxn());
+                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, 0));
+            }
+            case OpCode.setData -> {
+                SetDataTxn txn = TxnLog.read(body, new SetDataTxn());
+                znodes.computeIfPresent(
+                        txn.getPath(), (path, old) -> Entry.of(txn.getData(), txn.getVersion(), old.owner()));
+            }
+            case OpCode.delete, OpCode.deleteContainer ->
+                znodes.remove(TxnLog.read(body, new DeleteTxn()).getPath());
+            case OpCode.closeSession -> znodes.values().removeIf(znode -> znode.owner() == session);
+            case OpCode.multi -> {
+                // A failed multi is logged with the operations before the failure, none of which took effect.
+                var parts = TxnLog.read(body, new MultiTxn()).getTxns();
+                if (parts.stream().noneMatch(part -> part.getType() == OpCode.error)) {
+                    parts.forEach(part -> apply(znodes, session, part.getType(), part.getData()));
+                }
+            }
+            default -> {}
+        }
+    }
+}
