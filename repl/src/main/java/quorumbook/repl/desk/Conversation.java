@@ -38,6 +38,11 @@ public interface Conversation {
     /** What the status line says now; never blocks. */
     Status status();
 
+    /** Present while commands may come from elsewhere than the keyboard; the prompt then polls it between keys. */
+    default Optional<RemoteCommands> remoteCommands() {
+        return Optional.empty();
+    }
+
     /** How a turn ended. */
     enum Turn {
         DONE,

@@ -2,19 +2,28 @@ package quorumbook.repl.terminal;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Optional;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.NonBlockingReader;
+import quorumbook.repl.desk.RemoteCommands;
 
 /** A line on a terminal that can only add text: the kernel edits, nothing of ours is drawn. */
 final class CookedLine implements Typing, TypedInput {
     private final Terminal terminal;
+    private final Optional<RemoteCommands> remote;
     private String prompt = "";
 
     CookedLine(Terminal terminal) {
+        this(terminal, Optional.empty());
+    }
+
+    /** A remote command is returned as if it had been typed. The kernel keeps a half-typed line meanwhile. */
+    CookedLine(Terminal terminal, Optional<RemoteCommands> remote) {
         this.terminal = terminal;
+        this.remote = remote;
     }
 
     @Override
@@ -31,7 +40,15 @@ final class CookedLine implements Typing, TypedInput {
         StringBuilder line = new StringBuilder();
         try {
             while (true) {
-                int c = terminal.reader().read(Keys.UNTIL_INTERRUPTED);
+                int c = terminal.reader()
+                        .read(remote.isPresent() ? RemoteCommands.POLL.toMillis() : Keys.UNTIL_INTERRUPTED);
+                Optional<String> command = c == NonBlockingReader.READ_EXPIRED && line.isEmpty()
+                        ? remote.flatMap(RemoteCommands::take)
+                        : Optional.empty();
+                if (command.isPresent()) {
+                    write("\n" + prompt + command.get() + "\n");
+                    return command.get();
+                }
                 if (c == '\n') {
                     return line.toString();
                 }

@@ -76,7 +76,8 @@ public final class InteractivePrompt {
         return offered -> {
             announce(offered);
             CookedLine line = new CookedLine(screen.terminal());
-            StringBuilder input = new StringBuilder(screen.typed(line, conversation.prompt()));
+            StringBuilder input = new StringBuilder(screen.typed(
+                    new CookedLine(screen.terminal(), conversation.remoteCommands()), conversation.prompt()));
             if (input.isEmpty()) {
                 return offered;
             }
