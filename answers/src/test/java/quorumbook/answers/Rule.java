@@ -179,6 +179,9 @@ enum Rule {
                     // servers, and the learner's JVM; and whole programs in a terminal, to be timed
                     .resideOutsideOfPackages(
                             "quorumbook.labs.cluster.process..", "quorumbook.repl.jvm..", "quorumbook.repl.bench..")
+                    // opens the live page in the user's browser
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.web.BrowserLauncher")
                     .should()
                     .dependOnClassesThat()
                     .areAssignableTo(ProcessBuilder.class)

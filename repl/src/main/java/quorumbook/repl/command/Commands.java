@@ -22,6 +22,7 @@ public final class Commands {
             new PlayCommand(),
             new ClusterCommand(),
             new TimelineCommand(),
+            new WebCommand(),
             new AwaitCommand(),
             NodeCommand.starting("start", "start servers", Cluster::start),
             NodeCommand.together("stop", "shut servers down cleanly (SIGTERM)", Cluster::stop),

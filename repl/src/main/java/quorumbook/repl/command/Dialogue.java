@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.desk.Conversation;
 import quorumbook.repl.desk.Desk;
+import quorumbook.repl.desk.RemoteCommands;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
@@ -104,6 +105,7 @@ public final class Dialogue implements Conversation {
             return Turn.DONE;
         }
         busy = Optional.of(Thread.currentThread());
+        mode.web().commands().inputStarted(input.strip());
         try {
             return answer(input.strip());
         } catch (InterruptedException e) {
@@ -121,6 +123,7 @@ public final class Dialogue implements Conversation {
         } finally {
             busy = Optional.empty();
             Thread.interrupted();
+            mode.web().commands().inputEnded();
             desk = mode.desk();
             desk.over();
         }
@@ -298,6 +301,11 @@ public final class Dialogue implements Conversation {
             return Commands.find(new Words(input.strip().substring(1)).first()).map(HelpCommand::page);
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<RemoteCommands> remoteCommands() {
+        return mode.web().isOpen() ? Optional.of(mode.web().commands()) : Optional.empty();
     }
 
     @Override

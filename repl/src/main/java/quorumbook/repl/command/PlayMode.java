@@ -16,6 +16,7 @@ public final class PlayMode implements AutoCloseable {
     // The status line reads it from a thread of its own.
     private volatile Optional<Playground> playground = Optional.empty();
     private boolean lessonIsOpen = true;
+    private final WebControl web = new WebControl();
 
     private PlayMode(Desk lesson, Optional<Program> program) {
         this.lesson = lesson;
@@ -48,7 +49,14 @@ public final class PlayMode implements AutoCloseable {
         return playground.map(Playground::desk).orElse(lesson);
     }
 
+    WebControl web() {
+        return web;
+    }
+
     Reply run(Command command, Words words) throws Exception {
+        if (command instanceof WebCommand && program.isPresent()) {
+            return web.run(lesson, this::desk, words);
+        }
         if (command instanceof PlayCommand && (!isOn() || !words.isEmpty())) {
             start(PlayOptions.parse(words).cluster());
         }
@@ -82,7 +90,7 @@ public final class PlayMode implements AutoCloseable {
 
     private void start(ClusterSpec cluster) {
         Program running = program.orElseThrow(() -> new IllegalArgumentException("/play works only at the prompt."));
-        close();
+        endPlayground();
         playground = Optional.of(new Playground(running, lesson.book(), lesson.screen(), cluster));
     }
 
@@ -108,13 +116,21 @@ public final class PlayMode implements AutoCloseable {
     }
 
     private Page leave() {
-        close();
+        endPlayground();
         return Page.of(Span.faint("The playground's servers have ended."));
     }
 
-    /** Ends the playground, if there is one. */
+    /** Ends the live page and the playground, if there are any. */
     @Override
     public void close() {
+        try {
+            web.close();
+        } finally {
+            endPlayground();
+        }
+    }
+
+    private void endPlayground() {
         Optional<Playground> open = playground;
         playground = Optional.empty();
         open.ifPresent(Playground::close);

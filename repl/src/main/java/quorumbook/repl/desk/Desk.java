@@ -44,7 +44,8 @@ public final class Desk implements AutoCloseable {
     private final TypedLines typed = new TypedLines();
     // The status line reads it from a thread of its own.
     private volatile Reading reading;
-    private Optional<Report> latest = Optional.empty();
+    private volatile Optional<Report> latest = Optional.empty();
+    private volatile CheckListener checkListener = CheckListener.NONE;
     private Instant lastOver = Instant.MIN;
     private volatile boolean looksAhead;
     private volatile Optional<String> trouble = Optional.empty();
@@ -165,6 +166,11 @@ public final class Desk implements AutoCloseable {
     /** The step that is open, once more. */
     public Page again() {
         return Page.markdown(reading.text());
+    }
+
+    /** The Markdown of the open step; safe from any thread. */
+    public String stepText() {
+        return reading.text();
     }
 
     private Page turned() {
@@ -297,7 +303,9 @@ public final class Desk implements AutoCloseable {
         noteSessions();
         screen.busy("checking");
         attempt.bench().tell(phase -> screen.busy("checking: " + phase));
+        CheckListener listener = checkListener;
         try {
+            listener.beforeCheck();
             Report report = attempt.check();
             latest = Optional.of(report);
             diary.checked(reading.id(), report);
@@ -306,8 +314,14 @@ public final class Desk implements AutoCloseable {
             }
             return report;
         } finally {
+            listener.afterCheck();
             screen.idle();
         }
+    }
+
+    /** Replaces the listener that is told of each check. */
+    public void onCheck(CheckListener listener) {
+        checkListener = listener;
     }
 
     /** From now on the learner shall not wait for servers after a check that has spoilt them, at the price of memory. */

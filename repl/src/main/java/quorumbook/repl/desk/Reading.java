@@ -11,7 +11,8 @@ import quorumbook.lessons.LessonId;
 final class Reading {
     private final Lesson lesson;
     private final List<Step> steps;
-    private int step;
+    // The live page reads it from a thread of its own.
+    private volatile int step;
     private int offer;
 
     Reading(Lesson lesson, Map<String, String> given, int step) {

@@ -1,0 +1,48 @@
+@import quorumbook.repl.web.CheckView
+@param quorumbook.repl.web.PageView page
+<header id="heading" data-attempt="${page.attempt()}" data-frames="${page.frames()}">
+    <h1>${page.title()}</h1>
+    <code>${page.lessonId()}</code>
+    <p id="obstacle">${page.obstacle()}</p>
+</header>
+@if(page.stage().isPresent())
+    @template.web.stage(page.stage().get())
+@else
+    <main id="stage"><p class="placeholder">${page.placeholder()}</p></main>
+@endif
+<aside id="side" hidden="${page.lessonHtml().isEmpty() && !page.hasExercise()}">
+    <section id="lesson" class="panel" aria-label="Lesson">
+        <div class="title"><h2>Lesson</h2></div>
+        <div class="content prose" tabindex="0" role="group" aria-label="Lesson text">$unsafe{page.lessonHtml()}</div>
+    </section>
+    @if(page.check().isPresent())
+        !{CheckView check = page.check().get();}
+        <section id="check" class="panel" aria-label="Last check">
+            <div class="title"><h2>Last check</h2><strong class="outcome ${check.outcome()}">${check.summary()}</strong></div>
+            <ul class="content claims" tabindex="0" aria-label="Claims">
+                @for(CheckView.Claim claim : check.claims())
+                    <li class="${claim.outcome()}">
+                        <b role="img" aria-label="${claim.outcome()}">${claim.symbol()}</b>
+                        <div>
+                            ${claim.text()}
+                            @if(claim.frame().isPresent())
+                                <button type="button" class="link" data-frame="${claim.frame().getAsLong()}">Show this moment</button>
+                            @endif
+                            @if(!claim.details().isEmpty())
+                                <dl>
+                                    @for(var detail : claim.details())
+                                        <dt>${detail.getKey()}</dt><dd>${detail.getValue()}</dd>
+                                    @endfor
+                                </dl>
+                            @endif
+                        </div>
+                    </li>
+                @endfor
+            </ul>
+        </section>
+    @elseif(page.hasExercise())
+        <section id="check" class="panel" aria-label="Last check">
+            <div class="title"><h2>Last check</h2><span>None yet. Type <code>/check</code>.</span></div>
+        </section>
+    @endif
+</aside>

@@ -1,0 +1,34 @@
+@import quorumbook.repl.web.ServerRow
+@import quorumbook.repl.web.StageView
+@param StageView stage
+<main id="stage" data-shown="${stage.frame()}" data-time="${stage.time()}">
+    <div id="systems">
+        @for(ServerRow row : stage.rows())
+            @template.web.servers(row)
+        @endfor
+    </div>
+    <div id="details">
+        @if(stage.tree().isPresent())
+            @template.web.tree(stage.tree().get())
+        @endif
+        @if(stage.topics().isPresent())
+            @template.web.topics(stage.topics().get())
+        @endif
+        <section id="events" class="panel" aria-label="Events">
+            <div class="title"><h2>Events</h2><small>newest first</small></div>
+            <ol class="content">
+                @for(StageView.EventLine line : stage.events())
+                    <li id="event-${line.key()}" class="${line.caption().kind().style()} ${line.position()}">
+                        <button type="button" data-frame="${line.frame()}" aria-current="${line.position().equals("current") ? "step" : null}">
+                            <time>${line.time()}</time>
+                            <b aria-hidden="true">${line.caption().kind().symbol()}</b>
+                            <span>${line.caption().text()}</span>
+                        </button>
+                    </li>
+                @else
+                    <li class="note">Nothing has happened yet. Click a server to stop or start it.</li>
+                @endfor
+            </ol>
+        </section>
+    </div>
+</main>

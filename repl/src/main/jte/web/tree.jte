@@ -1,0 +1,25 @@
+@import quorumbook.repl.web.TreeView
+@param TreeView tree
+<section id="tree" class="panel" aria-label="Znodes">
+    <div class="title"><h2>Znodes</h2>@template.web.age(tree.age())</div>
+    <div class="content" tabindex="0" role="group" aria-label="Znode tree">
+        <ul>
+            @for(TreeView.Line line : tree.lines())
+                <li style="--depth: ${line.depth()}" aria-level="${line.depth() + 1}">
+                    <code class="name">${line.name()}</code>
+                    @if(!line.data().isEmpty())<code class="value">${line.data()}</code>@endif
+                    @if(!line.version().isEmpty())<small>${line.version()}</small>@endif
+                    @if(!line.owner().isEmpty())<span class="tag owner">${line.owner()}</span>@endif
+                    @if(!line.watchers().isEmpty())<span class="tag watchers">${line.watchers()}</span>@endif
+                    @if(!line.more().isEmpty())<small>${line.more()}</small>@endif
+                </li>
+            @endfor
+        </ul>
+        @for(String note : tree.notes())
+            <p class="note">${note}</p>
+        @endfor
+        @if(!tree.lines().isEmpty())
+            <p class="note">Watches: @template.web.age(tree.watchAge())</p>
+        @endif
+    </div>
+</section>

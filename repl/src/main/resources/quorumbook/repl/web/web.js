@@ -1,0 +1,189 @@
+// Applies the server's HTML to the page, and handles freezing, stepping and clicks. All drawing is in the templates.
+
+const MESSAGE_MILLIS = 5000;
+const byId = id => document.getElementById(id);
+
+/** The frame that is shown or being loaded; null while the page is live. */
+let frozenAt = null;
+let liveStage = byId('stage').cloneNode(true);
+let connected = false;
+/** Counts changes of what is shown, so that a slow response cannot replace a later one. */
+let request = 0;
+let messageTimer;
+
+const frames = () => byId('heading').dataset.frames.split(',').filter(Boolean).map(Number);
+
+function parse(html) {
+  const template = document.createElement('template');
+  template.innerHTML = html;
+  return template.content;
+}
+
+/** Makes `node` equal to `wanted` and keeps its elements, and with them focus, scroll positions and open menus. */
+function patch(node, wanted) {
+  if (node.nodeType !== Node.ELEMENT_NODE) {
+    if (node.nodeValue !== wanted.nodeValue) node.nodeValue = wanted.nodeValue;
+    return;
+  }
+  for (const name of node.getAttributeNames()) {
+    if (name !== 'open' && !wanted.hasAttribute(name)) node.removeAttribute(name);
+  }
+  for (const { name, value } of wanted.attributes) {
+    if (node.getAttribute(name) !== value) node.setAttribute(name, value);
+  }
+  // Moving an element would take its focus, so the others are inserted and removed around it.
+  const children = significant(wanted);
+  const ids = new Set(children.map(child => child.id));
+  const old = significant(node).filter(child => !child.id || ids.has(child.id) || child.remove());
+  for (const child of children) {
+    const match = child.id ? old.findIndex(each => each.id === child.id)
+      : old[0]?.nodeName === child.nodeName && !old[0].id ? 0 : -1;
+    if (match < 0) {
+      node.insertBefore(child.cloneNode(true), old[0] ?? null);
+    } else {
+      old.splice(0, match).forEach(skipped => skipped.remove());
+      patch(old.shift(), child);
+    }
+  }
+  old.forEach(child => child.remove());
+}
+
+/** The children, without the template's indentation between elements, which would only disturb the matching. */
+function significant(parent) {
+  const isIndentation = child => child.nodeType === Node.TEXT_NODE && /^\s*\n\s*$/.test(child.nodeValue);
+  return [...parent.childNodes].filter(child => !isIndentation(child));
+}
+
+function say(text) {
+  byId('message').textContent = text;
+  clearTimeout(messageTimer);
+  messageTimer = setTimeout(() => byId('message').textContent = '', MESSAGE_MILLIS);
+}
+
+function updateControls() {
+  const ids = frames();
+  const frozen = frozenAt !== null;
+  const status = frozen ? `Frozen at ${byId('stage').dataset.time}` : '● Live';
+  document.body.dataset.mode = !connected ? 'offline' : frozen ? 'frozen' : 'live';
+  byId('mode').textContent = connected ? status : 'Disconnected. Type /web at the prompt.';
+  byId('freeze').textContent = frozen ? 'Go live' : 'Freeze';
+  const position = byId('position');
+  position.max = Math.max(0, ids.length - 1);
+  position.value = frozen ? ids.findLastIndex(id => id <= frozenAt) : position.max;
+  position.setAttribute('aria-valuetext', status);
+}
+
+function goLive() {
+  request++;
+  frozenAt = null;
+  patch(byId('stage'), liveStage);
+  updateControls();
+}
+
+/** Shows a past frame, or without an id the state of this moment. */
+async function freeze(id) {
+  if (frames().length === 0) return;
+  const ours = ++request;
+  frozenAt = id ?? frames().at(-1);
+  try {
+    const response = await fetch(id === undefined ? 'frame' : `frame?id=${id}`);
+    const text = await response.text();
+    if (ours !== request) return;
+    if (!response.ok) {
+      say(text);
+      return goLive();
+    }
+    patch(byId('stage'), parse(text).getElementById('stage'));
+    frozenAt = Number(byId('stage').dataset.shown);
+    byId('events').querySelector('.current')?.scrollIntoView({ block: 'nearest' });
+    updateControls();
+  } catch {
+    say('The workbook does not answer.');
+    goLive();
+  }
+}
+
+function step(direction) {
+  const from = frozenAt ?? frames().at(-1);
+  const to = direction < 0 ? frames().findLast(id => id < from) : frames().find(id => id > from);
+  if (to !== undefined) freeze(to);
+  else if (direction > 0) goLive();
+}
+
+const toggleFreeze = () => frozenAt === null ? freeze() : goLive();
+
+function closeMenu(server) {
+  server.open = false;
+  server.querySelector('summary').focus();
+}
+
+async function act(button) {
+  const server = button.closest('.server');
+  if (frozenAt !== null) return say('This is the past. Go live to act on a server.');
+  if (button.ariaDisabled === 'true') return say(`That does not apply to ${server.id} now.`);
+  closeMenu(server);
+  const body = new URLSearchParams({ attempt: byId('heading').dataset.attempt, verb: button.dataset.verb, server: server.id });
+  try {
+    say(await (await fetch('action', { method: 'POST', body })).text());
+  } catch {
+    say('The workbook does not answer.');
+  }
+}
+
+document.addEventListener('click', ({ target }) => {
+  document.querySelectorAll('.server[open]').forEach(server => server.open = server.contains(target));
+  const button = target.closest('button');
+  if (button?.dataset.verb) act(button);
+  else if (button?.dataset.frame) freeze(Number(button.dataset.frame));
+});
+
+document.addEventListener('keydown', event => {
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  const menu = document.querySelector('.server[open]');
+  const moveInMenu = by => {
+    const buttons = [...menu.querySelectorAll('button[aria-disabled="false"]')];
+    const at = buttons.indexOf(document.activeElement);
+    buttons.at(at < 0 ? Math.min(by, 0) : (at + by) % buttons.length)?.focus();
+  };
+  // Page Up and Page Down are what a presenter's remote sends. Inside a panel they scroll.
+  const inPanel = event.target.closest('.content');
+  const handler = {
+    ArrowLeft: () => step(-1),
+    ArrowRight: () => step(1),
+    PageUp: !inPanel && (() => step(-1)),
+    PageDown: !inPanel && (() => step(1)),
+    ArrowUp: menu && (() => moveInMenu(-1)),
+    ArrowDown: menu && (() => moveInMenu(1)),
+    Escape: () => menu ? closeMenu(menu) : goLive(),
+    f: toggleFreeze,
+    F: toggleFreeze,
+  }[event.key];
+  if (handler) {
+    event.preventDefault();
+    handler();
+  }
+});
+
+byId('freeze').addEventListener('click', toggleFreeze);
+byId('back').addEventListener('click', () => step(-1));
+byId('forward').addEventListener('click', () => step(1));
+byId('position').addEventListener('input', ({ target }) => freeze(frames()[target.valueAsNumber]));
+
+const events = new EventSource('events');
+events.addEventListener('update', ({ data }) => {
+  const page = parse(data);
+  const lessonText = () => byId('lesson').querySelector('.prose');
+  const attempt = byId('heading').dataset.attempt;
+  const text = lessonText().textContent;
+  connected = true;
+  liveStage = page.getElementById('stage');
+  patch(byId('heading'), page.getElementById('heading'));
+  patch(byId('side'), page.getElementById('side'));
+  if (lessonText().textContent !== text) lessonText().scrollTop = 0;
+  if (frozenAt === null || attempt !== byId('heading').dataset.attempt) goLive();
+  else updateControls();
+});
+events.addEventListener('error', () => {
+  connected = false;
+  updateControls();
+});
