@@ -88,7 +88,7 @@ public record StageView(
             String position =
                     frame.id() > shown ? "later" : frame.id() == shown && mode == Mode.FROZEN ? "current" : "";
             if (frame.isKey() || frame.id() == shown || !frame.captions().equals(newer)) {
-                for (int index = 0; index < frame.captions().size(); index++) {
+                for (int index = frame.captions().size() - 1; index >= 0; index--) {
                     lines.add(new EventLine(
                             frame.id() + "-" + index,
                             frame.id(),

@@ -91,8 +91,6 @@ abstract class PageInBrowser extends WorkbookWithPage {
 
     /** Keeps screenshots of both colour schemes in {@code target/web}; the page must fit each window. */
     void assertFitsAProjector(String name) throws IOException {
-        // Text in a compositing layer is smoothed in grey, not in colours, which makes the files smaller.
-        browser.value("document.body.style.willChange = 'transform'");
         picture(name + "-dark", "dark", 1920, 1080);
         picture(name, "light", 1280, 720);
     }
