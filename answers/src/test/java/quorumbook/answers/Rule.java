@@ -182,6 +182,9 @@ enum Rule {
                     // runs keytool, since the JDK has no API that signs a certificate
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.tls.ServerIdentity")
+                    // opens the live page in the user's browser
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.web.BrowserLauncher")
                     .should()
                     .dependOnClassesThat()
                     .areAssignableTo(ProcessBuilder.class)
