@@ -132,7 +132,11 @@ final class WebUpdates implements Contest {
                         "/" + name + " created"));
         seconds.put(
                 OFFSET.name(),
-                time(() -> producer.orElseThrow().send(new ProducerRecord<>(TOPIC, name)), "end " + changes + " "));
+                time(
+                        () -> producer.orElseThrow()
+                                .send(new ProducerRecord<>(TOPIC, name))
+                                .get(),
+                        "end " + changes + " "));
         seconds.put(SERVER.name(), time(() -> cluster.pause(ZK), "‖ paused"));
         time(() -> cluster.resume(ZK), ">standalone<");
         return seconds;

@@ -31,13 +31,11 @@ public final class SummaryPage {
             new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS),
             new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS));
 
-    private final Timeline timeline;
     private final List<NodeId> servers;
     private final LaneCells cells;
     private final int pitch;
 
     private SummaryPage(Timeline timeline) {
-        this.timeline = timeline;
         this.servers = timeline.lanes().stream()
                 .filter(lane -> lane.kind() == Lane.Kind.SERVER)
                 .flatMap(lane -> NodeId.parse(lane.name()).stream())

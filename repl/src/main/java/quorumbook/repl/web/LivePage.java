@@ -7,7 +7,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.RemoteCommands;
@@ -25,7 +26,7 @@ public final class LivePage implements AutoCloseable {
 
     private final PageGuard guard = new PageGuard(Secrets.create());
     private final PageUpdates updates = new PageUpdates(UPDATE_GAP);
-    private final AtomicReference<Optional<String>> ticket = new AtomicReference<>(Optional.empty());
+    private final Set<String> tickets = ConcurrentHashMap.newKeySet();
     private final LessonHtml lessonHtml = new LessonHtml();
     private final WorkbookMonitor monitor;
     private final Clicks clicks;
@@ -62,7 +63,8 @@ public final class LivePage implements AutoCloseable {
     /** Redirects to the page once. It is for a browser's command line, which other users of the machine can read. */
     public URI singleUseAddress() {
         String secret = Secrets.create();
-        ticket.set(Optional.of(secret));
+        tickets.clear();
+        tickets.add(secret);
         return address().resolve("/open/" + secret);
     }
 
@@ -85,10 +87,8 @@ public final class LivePage implements AutoCloseable {
     }
 
     private void redeemTicket(Context request) {
-        Optional<String> valid = ticket.get();
-        if (valid.isPresent()
-                && Secrets.matches(valid.get(), request.pathParam("ticket"))
-                && ticket.compareAndSet(valid, Optional.empty())) {
+        String given = request.pathParam("ticket");
+        if (tickets.stream().anyMatch(ticket -> Secrets.matches(ticket, given)) && tickets.remove(given)) {
             request.status(HttpStatus.FOUND)
                     .header("Location", address().toString())
                     .skipRemainingHandlers();

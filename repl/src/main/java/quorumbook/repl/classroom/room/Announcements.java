@@ -25,7 +25,7 @@ public final class Announcements {
 
     private final Path file;
     private final InstantSource clock;
-    private final Set<CompletableFuture<Boolean>> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile List<Inbox.Message> messages;
 
     public Announcements(ClassFolder folder, InstantSource clock) throws IOException {
@@ -46,7 +46,7 @@ public final class Announcements {
         next.add(new Inbox.Message(lastId + 1, clock.instant(), text));
         Json.writeFile(file, new Inbox(next));
         messages = List.copyOf(next);
-        List.copyOf(waiting).forEach(each -> each.complete(true));
+        List.copyOf(waiting).forEach(Runnable::run);
     }
 
     /** The recent messages with a greater id. */
@@ -60,14 +60,15 @@ public final class Announcements {
     /** Completes once there is a message with a greater id, or with an empty inbox after {@code timeout}. */
     public CompletableFuture<Inbox> awaitAfter(int id, Duration timeout) {
         CompletableFuture<Boolean> signal = new CompletableFuture<>();
+        Runnable wake = () -> signal.complete(true);
         // Registered before the test, so that a message in between is not missed.
-        waiting.add(signal);
+        waiting.add(wake);
         if (!after(id).messages().isEmpty()) {
             signal.complete(true);
         }
         return signal.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(any -> {
-                    waiting.remove(signal);
+                    waiting.remove(wake);
                     return after(id);
                 });
     }
