@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -11,11 +12,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict;
@@ -48,6 +51,8 @@ public final class Trial {
 
     /** Longer than a correct program needs between two reads, and far shorter than a session timeout. */
     private static final Duration RACE_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
     public enum End {
         WHOLE,
@@ -218,6 +223,22 @@ public final class Trial {
         Event.TreeSeen seen = TreeWalk.see(bench.zooKeeper(), root, bench.clock());
         bench.note(seen);
         return new Subtree(seen);
+    }
+
+    /** Opens one more ZooKeeper client of the lab's, such as for one server or one user, and closes it when the trial ends. */
+    public ZooKeeper client(String connectString) throws IOException, InterruptedException {
+        ZooKeeper client = new ZooKeeper(connectString, (int) CLIENT_TIMEOUT.toMillis(), event -> {});
+        // A client waits 100 ms in close(), and much longer if it is not connected.
+        closeAtEnd(() -> {
+            Thread closing = new Thread(new FutureTask<>(() -> client.close(0)), "close-lab-client");
+            closing.setDaemon(true);
+            closing.start();
+        });
+        if (!Eventually.holds(CLIENT_TIMEOUT, () -> client.getState().isConnected())) {
+            throw new ClusterException(
+                    "No ZooKeeper server let the lab's client in. Look at /cluster: does a majority run?");
+        }
+        return client;
     }
 
     /** A JVM with the learner's definitions. It starts with its first call. */

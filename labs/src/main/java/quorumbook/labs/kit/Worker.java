@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -198,6 +199,24 @@ public final class Worker implements AutoCloseable {
         compare(next.method() + "(…)", expected, called.value(), Optional.of(patience));
     }
 
+    /** Compares something that the worker has caused. Unless it is as expected, as text, the trial ends and its phase fails. */
+    public void expectThat(String subject, Object expected, Object actual) {
+        compare(subject, expected, actual.toString(), Optional.empty());
+    }
+
+    /** Like {@link #expectThat}, but looks again until {@link #REACTION_TIMEOUT}, or until the current call has failed. */
+    public void awaitThat(String subject, Object expected, Callable<?> actual) throws Exception {
+        Patience patience = trial.bench().patience();
+        patience.holds(
+                REACTION_TIMEOUT,
+                () -> expected.toString().equals(actual.call().toString())
+                        || failure().isPresent());
+        if (failure().isPresent()) {
+            awaitReturn();
+        }
+        compare(subject, expected, actual.call().toString(), Optional.of(patience));
+    }
+
     private void compare(String subject, Object expected, String actual, Optional<Patience> wait) {
         boolean met = actual.equals(expected.toString());
         Optional<Waited> timeout = wait.filter(any -> !met).map(Patience::waited);
@@ -340,6 +359,15 @@ public final class Worker implements AutoCloseable {
                 .orElseThrow(() -> new ClusterException(name + " did not open its session through its own proxy."));
         lostASession = true;
         return new Fault.SessionExpired(name, session, handshake.password());
+    }
+
+    /** Freezes the JVM with SIGSTOP, as a long garbage collection would. The exercise must demand {@code Capability.PAUSE}. */
+    public void pause() throws InterruptedException {
+        program.orElseThrow().pause();
+    }
+
+    public void resume() throws InterruptedException {
+        program.orElseThrow().resume();
     }
 
     /** Kills the JVM with SIGKILL. Its sessions live until their timeout. */

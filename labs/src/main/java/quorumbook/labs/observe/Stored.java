@@ -70,6 +70,14 @@ public final class Stored {
                 .toList();
     }
 
+    /** The creations and deletions of that znode after that transaction, oldest first. */
+    public List<TreeChange> changesOf(String path, Zxid since) {
+        return logs.stream()
+                .flatMap(log -> TxnLog.treeChanges(log).stream())
+                .filter(change -> change.path().equals(path) && change.zxid().compareTo(since) > 0)
+                .toList();
+    }
+
     private static Stream<String> names(List<String> lines, Pattern pattern) {
         return lines.stream()
                 .map(line -> pattern.matcher(line.strip()))

@@ -13,8 +13,13 @@ import java.util.zip.Adler32;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.txn.CreateContainerTxn;
+import org.apache.zookeeper.txn.CreateTTLTxn;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
 import org.apache.zookeeper.txn.MultiTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
+import quorumbook.labs.observe.TreeChange.Kind;
 
 /**
  * ZooKeeper's transaction log, as far as we need it: a header of 16 bytes; then for each transaction a checksum, a length, so
@@ -56,18 +61,58 @@ final class TxnLog {
 
     /** Every write of a value, oldest first; those of one transaction in its order. */
     static List<ValueWritten> valuesWritten(byte[] file) {
-        return all(file).stream()
-                .flatMap(txn -> written(txn.type(), txn.body()).map(write -> ValueWritten.of(txn.zxid(), write)))
+        return operations(file)
+                .filter(txn -> txn.type() == ZooDefs.OpCode.setData)
+                .map(txn -> ValueWritten.of(txn.zxid(), read(txn.body(), new SetDataTxn())))
                 .toList();
     }
 
-    private static Stream<SetDataTxn> written(int type, byte[] body) {
-        if (type == ZooDefs.OpCode.setData) {
-            return Stream.of(read(body, new SetDataTxn()));
-        }
-        return type == ZooDefs.OpCode.multi
-                ? read(body, new MultiTxn()).getTxns().stream().flatMap(part -> written(part.getType(), part.getData()))
-                : Stream.empty();
+    /** Every creation and deletion, oldest first. Znodes that end with their session are not listed as deleted. */
+    static List<TreeChange> treeChanges(byte[] file) {
+        return operations(file).flatMap(txn -> treeChange(txn).stream()).toList();
+    }
+
+    private static Optional<TreeChange> treeChange(Txn txn) {
+        return switch (txn.type()) {
+            case ZooDefs.OpCode.create, ZooDefs.OpCode.create2 -> {
+                CreateTxn create = read(txn.body(), new CreateTxn());
+                yield change(
+                        txn,
+                        create.getPath(),
+                        create.getEphemeral() ? Kind.CREATED_EPHEMERAL : Kind.CREATED_PERSISTENT);
+            }
+            case ZooDefs.OpCode.createContainer ->
+                change(txn, read(txn.body(), new CreateContainerTxn()).getPath(), Kind.CREATED_CONTAINER);
+            case ZooDefs.OpCode.createTTL -> {
+                CreateTTLTxn create = read(txn.body(), new CreateTTLTxn());
+                yield Optional.of(new TreeChange(txn.zxid(), create.getPath(), Kind.CREATED_WITH_TTL, create.getTtl()));
+            }
+            case ZooDefs.OpCode.delete ->
+                change(txn, read(txn.body(), new DeleteTxn()).getPath(), Kind.DELETED_BY_A_CLIENT);
+            case ZooDefs.OpCode.deleteContainer ->
+                change(txn, read(txn.body(), new DeleteTxn()).getPath(), Kind.DELETED_BY_THE_SERVER);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<TreeChange> change(Txn txn, String path, Kind kind) {
+        return Optional.of(new TreeChange(txn.zxid(), path, kind, 0));
+    }
+
+    /** With each multi replaced by its operations. A multi that failed is logged too, but changed nothing. */
+    private static Stream<Txn> operations(byte[] file) {
+        return all(file).stream().flatMap(txn -> {
+            if (txn.type() != ZooDefs.OpCode.multi) {
+                return Stream.of(txn);
+            }
+            List<Txn> parts = read(txn.body(), new MultiTxn()).getTxns().stream()
+                    .map(part ->
+                            new Txn(txn.session(), txn.request(), txn.zxid(), txn.at(), part.getType(), part.getData()))
+                    .toList();
+            return parts.stream().anyMatch(part -> part.type() == ZooDefs.OpCode.error)
+                    ? Stream.empty()
+                    : parts.stream();
+        });
     }
 
     static <T extends Record> T read(byte[] bytes, T record) {
