@@ -15,14 +15,19 @@ tracks:
           - {name: introduction, difficulty: easy, minutes: 5}
           - {name: tree, difficulty: easy, minutes: 10}
           - {name: node-kinds, difficulty: easy, minutes: 15}
+          - {name: containers-and-ttl, difficulty: easy, minutes: 10}
+          - {name: acl, difficulty: medium, minutes: 15}
           - {name: first-watch, difficulty: easy, minutes: 10}
       - title: Java clients
         lessons:
           - {name: java-client, difficulty: easy, minutes: 15}
           - {name: one-shot-watches, difficulty: medium, minutes: 30}
           - {name: compare-and-set, difficulty: hard, minutes: 40}
+          - {name: multi, difficulty: medium, minutes: 25}
           - {name: size-limit, difficulty: hard, minutes: 40}
           - {name: sessions, difficulty: hard, minutes: 40}
+          - {name: missed-events, difficulty: hard, minutes: 40}
+          - {name: persistent-watches, difficulty: medium, minutes: 30}
       - title: The ensemble
         lessons:
           - {name: install, difficulty: medium, minutes: 25}
@@ -30,6 +35,7 @@ tracks:
           - {name: first-start, difficulty: easy, minutes: 15}
           - {name: later-election, difficulty: medium, minutes: 25}
           - {name: epoch-beats-zxid, difficulty: medium, minutes: 15}
+          - {name: quorum-loss, difficulty: medium, minutes: 30}
       - title: What ZooKeeper is used for
         lessons:
           - {name: naming, difficulty: medium, minutes: 30}
@@ -38,6 +44,7 @@ tracks:
           - {name: discovery, difficulty: hard, minutes: 40}
           - {name: load-balancing, difficulty: hard, minutes: 40}
           - {name: lock, difficulty: hard, minutes: 60}
+          - {name: leader-fencing, difficulty: hard, minutes: 45}
 
   - name: kafka
     title: Kafka

@@ -13,8 +13,10 @@ import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
+import quorumbook.labs.zookeeper.acl.Acl;
 import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
 import quorumbook.labs.zookeeper.configuration.Configuration;
+import quorumbook.labs.zookeeper.containersandttl.ContainersAndTtl;
 import quorumbook.labs.zookeeper.discovery.Discovery;
 import quorumbook.labs.zookeeper.epochbeatszxid.EpochBeatsZxid;
 import quorumbook.labs.zookeeper.firststart.FirstStart;
@@ -22,12 +24,17 @@ import quorumbook.labs.zookeeper.firstwatch.FirstWatch;
 import quorumbook.labs.zookeeper.install.Install;
 import quorumbook.labs.zookeeper.javaclient.JavaClient;
 import quorumbook.labs.zookeeper.laterelection.LaterElection;
+import quorumbook.labs.zookeeper.leaderfencing.LeaderFencing;
 import quorumbook.labs.zookeeper.loadbalancing.LoadBalancing;
 import quorumbook.labs.zookeeper.lock.Lock;
 import quorumbook.labs.zookeeper.membership.Membership;
+import quorumbook.labs.zookeeper.missedevents.MissedEvents;
+import quorumbook.labs.zookeeper.multi.Multi;
 import quorumbook.labs.zookeeper.naming.Naming;
 import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
+import quorumbook.labs.zookeeper.persistentwatches.PersistentWatches;
+import quorumbook.labs.zookeeper.quorumloss.QuorumLoss;
 import quorumbook.labs.zookeeper.rollingrestart.RollingRestart;
 import quorumbook.labs.zookeeper.sessions.SessionsAndExpiry;
 import quorumbook.labs.zookeeper.sizelimit.SizeLimit;
@@ -53,6 +60,13 @@ public final class Catalogue {
             new Membership(),
             new Discovery(),
             new LoadBalancing(),
+            new ContainersAndTtl(),
+            new Multi(),
+            new Acl(),
+            new MissedEvents(),
+            new PersistentWatches(),
+            new QuorumLoss(),
+            new LeaderFencing(),
             new FirstClient(),
             new TopicsAndOrder(),
             new ControllerElection(),

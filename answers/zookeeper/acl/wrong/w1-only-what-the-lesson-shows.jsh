@@ -1,0 +1,2 @@
+// caught by: secret-is-protected
+// the lesson's own lines

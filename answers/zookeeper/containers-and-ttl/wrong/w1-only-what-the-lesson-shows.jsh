@@ -1,0 +1,2 @@
+// caught by: jobs-is-a-container
+// the lesson's own lines

@@ -1,0 +1,2 @@
+// caught by: first-candidate-leads
+// the lesson's own lines

@@ -1,0 +1,21 @@
+/predict set-twice 1
+/predict came-and-went 0
+/predict child-came-and-went 1
+
+import org.apache.curator.framework.*;
+import org.apache.curator.framework.recipes.cache.*;
+import org.apache.curator.retry.RetryForever;
+
+void mirror(String path) {
+    CuratorFramework client = CuratorFrameworkFactory.newClient(connectString(), new RetryForever(100));
+    client.start();
+    CuratorCache cache = CuratorCache.build(client, path);
+    cache.listenable().addListener((type, before, after) -> {
+        Map<String, String> children = new TreeMap<>();
+        cache.stream()
+                .filter(znode -> !znode.getPath().equals(path))
+                .forEach(znode -> children.put(znode.getPath().substring(path.length() + 1), new String(znode.getData())));
+        report("mirror", children);
+    });
+    cache.start();
+}

@@ -1,0 +1,34 @@
+// caught by: child-was-predicted
+// Believes that the server compares the lists of children.
+/predict set-twice 1
+/predict came-and-went 0
+/predict child-came-and-went 0
+
+Map<String, String> readAll(ZooKeeper client, String path, Watcher watcher) throws Exception {
+    Map<String, String> children = new TreeMap<>();
+    for (String name : client.getChildren(path, watcher)) {
+        try {
+            children.put(name, new String(client.getData(path + "/" + name, watcher, null)));
+        } catch (KeeperException.NoNodeException e) {
+            // Deleted since getChildren.
+        }
+    }
+    return children;
+}
+
+void mirror(String path) throws Exception {
+    Semaphore changed = new Semaphore(0);
+    Watcher watcher = event -> changed.release();
+    ZooKeeper client = zk;
+    while (true) {
+        try {
+            changed.drainPermits();
+            report("mirror", readAll(client, path, watcher));
+            changed.acquire();
+        } catch (KeeperException.ConnectionLossException e) {
+            Thread.sleep(100);
+        } catch (KeeperException.SessionExpiredException e) {
+            client = new ZooKeeper(connectString(), 10_000, watcher);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+// caught by: mirror-follows-changes
+// the lesson's own lines

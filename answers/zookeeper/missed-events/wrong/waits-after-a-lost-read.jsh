@@ -1,0 +1,36 @@
+// caught by: mirror-catches-up
+// Waits for a watch that the lost read has not set.
+/predict set-twice 1
+/predict came-and-went 0
+/predict child-came-and-went 1
+
+Map<String, String> readAll(ZooKeeper client, String path, Watcher watcher) throws Exception {
+    Map<String, String> children = new TreeMap<>();
+    for (String name : client.getChildren(path, watcher)) {
+        try {
+            children.put(name, new String(client.getData(path + "/" + name, watcher, null)));
+        } catch (KeeperException.NoNodeException e) {
+            // Deleted since getChildren.
+        }
+    }
+    return children;
+}
+
+void mirror(String path) throws Exception {
+    Semaphore changed = new Semaphore(0);
+    Watcher watcher = event -> {
+        if (event.getPath() != null) changed.release();
+    };
+    ZooKeeper client = zk;
+    while (true) {
+        try {
+            changed.drainPermits();
+            report("mirror", readAll(client, path, watcher));
+            changed.acquire();
+        } catch (KeeperException.ConnectionLossException e) {
+            changed.acquire();
+        } catch (KeeperException.SessionExpiredException e) {
+            client = new ZooKeeper(connectString(), 10_000, watcher);
+        }
+    }
+}

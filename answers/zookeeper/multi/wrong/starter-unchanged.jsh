@@ -1,0 +1,2 @@
+// caught by: transfer-works
+// the starter file

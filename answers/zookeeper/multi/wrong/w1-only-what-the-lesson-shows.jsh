@@ -1,0 +1,2 @@
+// caught by: transfer-works
+// the lesson's own lines

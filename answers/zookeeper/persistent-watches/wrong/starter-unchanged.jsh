@@ -1,0 +1,2 @@
+// caught by: cache-follows-the-tree
+// the starter file

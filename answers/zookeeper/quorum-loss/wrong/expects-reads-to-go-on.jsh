@@ -1,0 +1,18 @@
+// caught by: reads-were-predicted
+// Believes that a server answers reads without a leader.
+/predict tolerated 1
+/predict reads yes
+
+void append(String log, String id) throws Exception {
+    while (true) {
+        try {
+            zk.create(log + "/" + id, id.getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            return;
+        } catch (KeeperException.NodeExistsException e) {
+            // An earlier try was committed after all.
+            return;
+        } catch (KeeperException.ConnectionLossException e) {
+            Thread.sleep(100);
+        }
+    }
+}

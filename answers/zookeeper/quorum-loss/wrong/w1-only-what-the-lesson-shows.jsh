@@ -1,0 +1,5 @@
+// caught by: append-works
+/predict tolerated 1
+/predict reads no
+
+// the lesson's own lines

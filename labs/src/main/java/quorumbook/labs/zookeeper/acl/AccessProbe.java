@@ -1,0 +1,66 @@
+package quorumbook.labs.zookeeper.acl;
+
+import java.util.List;
+import java.util.Optional;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.workload.TreeWalk;
+
+/** Finds out what a client may do by trying it. Every write is made to fail after the server has checked the ACL. */
+final class AccessProbe {
+    private static final int WRONG_VERSION = Integer.MAX_VALUE;
+
+    private AccessProbe() {}
+
+    /** The letters of "cdrwa" that the server grants on a znode that exists. */
+    static String rights(ZooKeeper client, String path) throws Exception {
+        String child = path + "/access-probe";
+        return letter("c", () -> createAndRollBack(client, child))
+                + letter("d", () -> client.delete(child, WRONG_VERSION))
+                + letter("r", () -> client.getData(path, false, null))
+                + letter("w", () -> client.setData(path, new byte[0], WRONG_VERSION))
+                + letter("a", () -> client.setACL(path, ZooDefs.Ids.OPEN_ACL_UNSAFE, WRONG_VERSION));
+    }
+
+    /** Empty if the znode is missing, or the client may not read it. */
+    static Optional<String> read(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        try {
+            return TreeWalk.read(client, path).map(Znode::data);
+        } catch (KeeperException.NoAuthException e) {
+            return Optional.empty();
+        }
+    }
+
+    static boolean exists(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        try {
+            return client.exists(path, false) != null;
+        } catch (KeeperException.NoAuthException e) {
+            return true;
+        }
+    }
+
+    private static void createAndRollBack(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        client.multi(List.of(
+                Op.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                Op.check(path, WRONG_VERSION)));
+    }
+
+    private static String letter(String letter, Trial.Action request) throws Exception {
+        try {
+            request.run();
+            return letter;
+        } catch (KeeperException.NoAuthException e) {
+            return "";
+        } catch (KeeperException.BadVersionException
+                | KeeperException.NoNodeException
+                | KeeperException.NodeExistsException
+                | KeeperException.NoChildrenForEphemeralsException e) {
+            return letter;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package quorumbook.labs.zookeeper.acl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Typos;
+
+/** Access control: an ACL covers one znode, and the right to delete a znode is in its parent's. */
+public final class Acl extends Exercise {
+    private static final String OPS = "ops";
+    private static final String APP = "app";
+    private static final String ANYONE = "an anonymous client";
+    private static final Map<String, String> LOGINS = Map.of(OPS, "ops:blue", APP, "app:green");
+
+    /** The subject is a user and a path. Absent if the znode is. */
+    private static final Note<String> RIGHTS = Note.text("rights of ");
+    /** The same subject. Absent if that user cannot read the znode. */
+    private static final Note<String> VALUE = Note.text("value read by ");
+
+    private static final String PROBING = "three users try every right";
+
+    public Acl() {
+        super(named("zookeeper/acl")
+                .given(draw -> draw.word("vault", "/vault-")
+                        .word("play", "/play-")
+                        .word("key", "key-")
+                        .put("opsid", id("ops:blue"))
+                        .put("appid", id("app:green")))
+                .znode("$play/note", "private")
+                .znode("$vault/secret", "$key")
+                .znode("$vault/public", "hello")
+                .trial(0, Acl::probe));
+    }
+
+    private static String id(String login) {
+        try {
+            return DigestAuthenticationProvider.generateDigest(login);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void probe(Trial trial) throws Exception {
+        trial.phase(PROBING);
+        String vault = trial.given("vault");
+        for (String user : List.of(OPS, APP, ANYONE)) {
+            ZooKeeper client = trial.client(trial.cluster().connectString());
+            Optional.ofNullable(LOGINS.get(user))
+                    .ifPresent(login -> client.addAuthInfo("digest", login.getBytes(UTF_8)));
+            for (String path : List.of(vault, vault + "/secret", vault + "/public")) {
+                if (AccessProbe.exists(client, path)) {
+                    trial.note(RIGHTS.of(user + " on " + path), AccessProbe.rights(client, path));
+                    AccessProbe.read(client, path)
+                            .ifPresent(value -> trial.note(VALUE.of(user + " on " + path), value));
+                }
+            }
+        }
+    }
+
+    @Override
+    public List<Check> checks() {
+        return List.of(
+                safety("public-is-readable", "anyone can read public", e -> reads(e, ANYONE, "$vault/public", "hello")),
+                safety(
+                        "app-reads-the-secret",
+                        "app can read the secret",
+                        e -> reads(e, APP, "$vault/secret", e.given("key"))),
+                check(
+                        "secret-is-protected",
+                        "the secret has the rights of the table",
+                        e -> table(e, "$vault/secret", "")),
+                check(
+                        "secret-cannot-be-deleted",
+                        "only ops can delete or replace the secret",
+                        e -> table(e, "$vault", "r")));
+    }
+
+    private static Verdict reads(Evidence evidence, String user, String template, String value) {
+        String path = evidence.given().fill(template);
+        Failure failure =
+                evidence.expected("{0} reads {1} from {2}", user, value, path).see("zk getAcl {0}", path);
+        String read = evidence.phase(PROBING)
+                .find(VALUE.of(user + " on " + path))
+                .orElseThrow(() -> stopWith(failure.actual("the znode is missing, or {0} may not read it", user)));
+        return read.equals(value)
+                ? pass("{0} reads {1}", user, path)
+                : failure.actual("it holds {0}", Typos.visible(read));
+    }
+
+    private static Verdict table(Evidence evidence, String template, String forAnyone) {
+        String path = evidence.given().fill(template);
+        for (Map.Entry<String, String> goal :
+                List.of(Map.entry(ANYONE, forAnyone), Map.entry(APP, "r"), Map.entry(OPS, "cdrwa"))) {
+            Failure failure = evidence.expected(
+                            "on {0}, {1} has these rights: {2}", path, goal.getKey(), spelled(goal.getValue()))
+                    .see("zk getAcl {0}", path);
+            String rights = evidence.phase(PROBING)
+                    .find(RIGHTS.of(goal.getKey() + " on " + path))
+                    .orElseThrow(() -> stopWith(failure.actual("the znode is missing; /reset brings it back")));
+            if (!rights.equals(goal.getValue())) {
+                return failure.actual("{0}", spelled(rights));
+            }
+        }
+        return pass("ops, app and an anonymous client tried all five rights on {0}", path);
+    }
+
+    private static List<String> spelled(String letters) {
+        return Stream.of("create", "delete", "read", "write", "admin")
+                .filter(right -> letters.contains(right.substring(0, 1)))
+                .toList();
+    }
+}

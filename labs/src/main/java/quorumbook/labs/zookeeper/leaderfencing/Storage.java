@@ -1,0 +1,106 @@
+package quorumbook.labs.zookeeper.leaderfencing;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.program.Halt;
+import quorumbook.labs.program.Report;
+
+/** The resource that the leader writes to. It refuses a token that is lower than one it has seen. */
+final class Storage {
+    static final String ACCEPTED = "write accepted";
+    static final String REFUSED = "write refused";
+    /** A program with a new token in each write must not fill the history. */
+    private static final int MAX_RECORDED = 20;
+
+    private final Trial trial;
+    private final Halt delay = new Halt();
+    private volatile String delayed = "";
+    private volatile boolean isDelaying;
+    // Guarded by this.
+    private final Set<List<String>> recorded = new LinkedHashSet<>();
+    private final Map<String, Integer> writes = new TreeMap<>();
+    private final Set<String> killed = new HashSet<>();
+    private long highest = Long.MIN_VALUE;
+    private String malformed = "";
+
+    Storage(Trial trial) {
+        this.trial = trial;
+    }
+
+    /** Each phase records its first write for every candidate and token. */
+    synchronized void beginPhase(String name) {
+        trial.phase(name);
+        recorded.clear();
+        writes.clear();
+    }
+
+    void receive(Worker candidate, Report report) {
+        if (report.what().equals("write")) {
+            if (candidate.name().equals(delayed)) {
+                isDelaying = true;
+                delay.standStill();
+            }
+            write(candidate.name(), report.value().strip());
+        }
+    }
+
+    private synchronized void write(String candidate, String token) {
+        if (killed.contains(candidate)) {
+            return;
+        }
+        if (!token.matches("-?\\d{1,18}")) {
+            malformed = token;
+            return;
+        }
+        highest = Math.max(highest, Long.parseLong(token));
+        String outcome = Long.parseLong(token) == highest ? ACCEPTED : REFUSED;
+        if (recorded.stream().filter(write -> write.get(0).equals(candidate)).count() < MAX_RECORDED
+                && recorded.add(List.of(candidate, token, outcome))) {
+            trial.record(at -> new Event.Reported(at, candidate, outcome, token));
+        }
+        writes.merge(candidate, 1, Integer::sum);
+    }
+
+    /** A last write of a killed candidate may still be on its way. */
+    synchronized void ignore(Worker... candidates) {
+        Stream.of(candidates).map(Worker::name).forEach(killed::add);
+    }
+
+    /** That candidate's next write does not arrive before {@link #deliver}. */
+    void delayNextWrite(Worker candidate) {
+        delayed = candidate.name();
+    }
+
+    boolean isDelaying() {
+        return isDelaying;
+    }
+
+    void deliver() {
+        delay.goOn();
+    }
+
+    /** In this phase. */
+    synchronized int writes(Worker candidate) {
+        return writes.getOrDefault(candidate.name(), 0);
+    }
+
+    /** What the first leader has shown so far, for a message. */
+    synchronized String progress(Worker candidate, String done) {
+        if (writes(candidate) >= 2) {
+            return done;
+        }
+        return malformed.isEmpty()
+                ? Message.of("it was called {0} times", writes(candidate))
+                : Message.of("the token {0} is not a long", Typos.visible(malformed));
+    }
+}

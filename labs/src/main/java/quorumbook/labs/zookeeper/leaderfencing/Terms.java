@@ -1,0 +1,135 @@
+package quorumbook.labs.zookeeper.leaderfencing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Patience;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+
+/** Three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes. */
+final class Terms {
+    static final String ALONE = "one candidate runs";
+    static final String JOINED = "two more candidates join";
+    static final String PAUSED = "the leader is paused until its session has expired";
+    static final String RESUMED = "the old leader resumes";
+    static final String CRASHED = "the second leader crashes";
+
+    /** Whether somebody wrote after the leader had gone. */
+    static final Note<Boolean> TAKEN_OVER = Note.flag("another candidate took over");
+
+    static final Note<Boolean> STEPPED_DOWN = Note.flag("the old leader stopped writing");
+
+    /** A candidate may still be loading its libraries when it is needed. */
+    private static final Duration START = Duration.ofSeconds(20);
+
+    private static final Duration TAKE_OVER = Duration.ofSeconds(8);
+    /** The old leader learns of the expiry when it has reconnected, which takes up to two seconds. */
+    private static final int SILENCES = 5;
+
+    private final Trial trial;
+    private final Storage storage;
+    private final List<Worker> candidates;
+
+    Terms(Trial trial) {
+        this.trial = trial;
+        this.storage = new Storage(trial);
+        this.candidates = trial.workers("candidate", 3);
+        candidates.forEach(candidate -> candidate.onReport(report -> storage.receive(candidate, report)));
+    }
+
+    void run() throws Exception {
+        Call lead = Call.of("lead", trial.freshZnode("election"));
+        Worker first = candidates.get(0);
+        storage.beginPhase(ALONE);
+        first.start(lead);
+        trial.bench()
+                .patience()
+                .holds(START, () -> storage.writes(first) > 0 || first.end().isPresent());
+        String repeated = "called again and again";
+        first.awaitThat("report(\"write\", token)", repeated, () -> storage.progress(first, repeated));
+
+        storage.beginPhase(JOINED);
+        List<Worker> others = candidates.subList(1, 3);
+        for (Worker other : others) {
+            other.start(lead);
+        }
+        for (Worker other : others) {
+            trial.bench()
+                    .patience()
+                    .holds(
+                            START,
+                            () -> other.link().requests() > 0
+                                    || storage.writes(other) > 0
+                                    || other.end().isPresent());
+        }
+        Waited unused = trial.bench()
+                .patience()
+                .quiet(Polling.SILENCE, () -> !writers(others).isEmpty());
+        try {
+            storage.delayNextWrite(first);
+            first.awaitThat(
+                    "report(\"write\", token)",
+                    repeated,
+                    () -> storage.isDelaying() ? repeated : "the leader has stopped writing");
+            replaceLeaders(first, others);
+        } finally {
+            storage.deliver();
+        }
+    }
+
+    private void replaceLeaders(Worker first, List<Worker> others) throws Exception {
+        storage.beginPhase(PAUSED);
+        first.pause();
+        first.expireSessions();
+        Optional<Worker> second = awaitLeader(others);
+        if (second.isEmpty()) {
+            return;
+        }
+        storage.beginPhase(RESUMED);
+        first.resume();
+        storage.deliver();
+        awaitSilence(first);
+
+        // The third candidate cannot lead before the session ends, and the others must not write after the phase has
+        // begun.
+        first.crash();
+        second.get().kill();
+        storage.ignore(first, second.get());
+        storage.beginPhase(CRASHED);
+        second.get().expireSessions();
+        Optional<Worker> unused = awaitLeader(
+                others.stream().filter(other -> !other.equals(second.get())).toList());
+    }
+
+    private Optional<Worker> awaitLeader(List<Worker> possible) throws InterruptedException {
+        Patience patience = trial.bench().patience();
+        boolean found = patience.holds(TAKE_OVER, () -> !writers(possible).isEmpty());
+        possible.stream().filter(candidate -> candidate.failure().isPresent()).forEach(Worker::recordEnd);
+        trial.note(TAKEN_OVER, found, found ? Optional.empty() : Optional.of(patience.waited()));
+        return writers(possible).stream().findFirst();
+    }
+
+    private void awaitSilence(Worker old) throws InterruptedException {
+        Patience whole = trial.bench().patience();
+        whole.holds(TAKE_OVER, () -> storage.writes(old) > 0);
+        for (int silence = 0; silence < SILENCES; silence++) {
+            whole.holds(Polling.SILENCE.dividedBy(3), () -> false);
+            int before = storage.writes(old);
+            Waited quiet = trial.bench().patience().quiet(Polling.SILENCE, () -> false);
+            if (storage.writes(old) == before) {
+                trial.note(STEPPED_DOWN, true, Optional.of(quiet));
+                return;
+            }
+        }
+        trial.note(STEPPED_DOWN, false, Optional.of(whole.waited()));
+    }
+
+    private List<Worker> writers(List<Worker> among) {
+        return among.stream().filter(candidate -> storage.writes(candidate) > 0).toList();
+    }
+}

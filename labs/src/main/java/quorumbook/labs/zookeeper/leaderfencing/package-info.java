@@ -1,0 +1,5 @@
+/** The exercise zookeeper/leader-fencing. */
+@NullMarked
+package quorumbook.labs.zookeeper.leaderfencing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,194 @@
+package quorumbook.labs.zookeeper.missedevents;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.ClientLinks;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Model;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.workload.WatchQueue;
+
+/** What a watch reports of changes during a disconnection, and a mirror that is right without relying on that. */
+public final class MissedEvents extends Exercise {
+    private static final Question<Long> SET_TWICE = new Question<>(
+            "set-twice",
+            "A watched value is set twice during a disconnection. How many events arrive?",
+            AnswerType.number());
+    private static final Question<Long> CAME_AND_WENT = new Question<>(
+            "came-and-went",
+            "A watched, missing znode is created and deleted during a disconnection. How many events arrive?",
+            AnswerType.number());
+    private static final Question<Long> CHILD = new Question<>(
+            "child-came-and-went",
+            "A child of a watched list is created and deleted during a disconnection. How many events arrive?",
+            AnswerType.number());
+    /** The subject is the id of a question. */
+    private static final Note<List<String>> EVENTS = Note.words("events for ", " ");
+
+    private static final String EXPERIMENT = "the lab's client is disconnected";
+    private static final String CONNECTED = "children change";
+    private static final String VANISHED = "a child is deleted between two reads";
+    private static final String DISCONNECTED = "children change during a disconnection";
+    private static final String LOST_READ = "a read is lost";
+    private static final String EXPIRED = "children change while the session expires";
+    private static final String IDLE = "nothing changes";
+
+    public MissedEvents() {
+        super(named("zookeeper/missed-events")
+                .given(draw -> draw.word("stock", "/stock-").word("play", "/play-"))
+                .asks(SET_TWICE, CAME_AND_WENT, CHILD)
+                .znode("$stock/apples", "3")
+                .trial(1, trial -> {
+                    experiment(trial);
+                    mirror(trial, new Model(trial, trial.freshZnode("stock")), trial.worker("mirror"));
+                }));
+    }
+
+    private static void experiment(Trial trial) throws Exception {
+        trial.phase(EXPERIMENT);
+        Model tree = new Model(trial, trial.freshZnode("play"));
+        tree.put(SET_TWICE.id(), "1");
+        tree.put(CHILD.id(), "");
+        ClientLinks links = ClientLinks.to(trial.cluster());
+        ClientLink link = trial.closeAtEnd(links).to(NodeId.zk(1));
+        ZooKeeper client = trial.client(links.connectString());
+        List<WatchedEvent> events = new CopyOnWriteArrayList<>();
+        Watcher watcher = events::add;
+        client.getData(tree.path(SET_TWICE.id()), watcher, null);
+        client.exists(tree.path(CAME_AND_WENT.id()), watcher);
+        client.getChildren(tree.path(CHILD.id()), watcher);
+        trial.during(new Fault.ClientsCut(link), () -> {
+            tree.put(SET_TWICE.id(), "2");
+            tree.put(SET_TWICE.id(), "3");
+            for (String name : List.of(CAME_AND_WENT.id(), CHILD.id() + "/child")) {
+                tree.put(name, "");
+                tree.remove(name);
+            }
+        });
+        // The client sends its watches before any other request, so their events precede this reply.
+        if (!Eventually.look(Duration.ofSeconds(10), () -> client.exists("/", false), stat -> true)
+                .satisfied()) {
+            throw new ClusterException("The lab's own client did not reconnect. Is the machine busy?");
+        }
+        WatchQueue.drain(client);
+        for (Question<?> question : List.of(SET_TWICE, CAME_AND_WENT, CHILD)) {
+            trial.note(
+                    EVENTS.of(question.id()),
+                    events.stream()
+                            .filter(event -> tree.path(question.id()).equals(event.getPath()))
+                            .map(event -> event.getType().name())
+                            .toList());
+        }
+    }
+
+    private static void mirror(Trial trial, Model stock, Worker mirror) throws Exception {
+        Trial.Action caughtUp = () -> mirror.awaitReport("mirror", stock.contents());
+        trial.phase(CONNECTED);
+        stock.putAll("apples", "pears");
+        mirror.start(Call.of("mirror", stock.root()));
+        caughtUp.run();
+        for (String name : List.of("plums", "apples", "apples", "plums")) {
+            stock.putAll(name);
+            caughtUp.run();
+        }
+        stock.remove("pears");
+        caughtUp.run();
+
+        trial.phase(VANISHED);
+        mirror.interleave(
+                RequestKind.GET_CHILDREN, stock.root(), () -> stock.putAll("figs"), () -> stock.remove("figs"));
+        stock.putAll("limes");
+        caughtUp.run();
+
+        trial.phase(DISCONNECTED);
+        mirror.cutOff(() -> {
+            stock.remove("plums");
+            stock.remove("limes");
+            stock.putAll("apples", "apples", "limes", "dates");
+        });
+        caughtUp.run();
+
+        trial.phase(LOST_READ);
+        Idle.await(mirror.link());
+        trial.during(new Fault.LostRequest(mirror.link(), RequestKind.READ, stock.root()), () -> {
+            stock.putAll("limes");
+            caughtUp.run();
+        });
+
+        trial.phase(EXPIRED);
+        mirror.cutOff(() -> {
+            mirror.expireSessions();
+            stock.remove("dates");
+            stock.putAll("apples");
+        });
+        caughtUp.run();
+        stock.putAll("limes");
+        caughtUp.run();
+
+        trial.phase(IDLE);
+        Polling.listen(trial, mirror);
+    }
+
+    @Override
+    public List<Check> checks() {
+        String first = "mirror-follows-changes";
+        return List.of(
+                check(
+                        "two-sets-were-predicted",
+                        "you predicted the events of two missed sets",
+                        e -> predicted(e, SET_TWICE, "the server sees only that the value has changed")),
+                check(
+                        "short-life-was-predicted",
+                        "you predicted the events of a znode that came and went",
+                        e -> predicted(
+                                e,
+                                CAME_AND_WENT,
+                                "the znode is missing as before, and the server keeps no record of it")),
+                check(
+                        "child-was-predicted",
+                        "you predicted the events of a child that came and went",
+                        e -> predicted(e, CHILD, "the list is the same, but the parent's pZxid has grown")),
+                check(
+                        first,
+                        "the mirror follows new, changed and deleted children",
+                        Checks.callable("mirror(String path)", Checks.completes(CONNECTED, VANISHED))),
+                check(
+                                "mirror-catches-up",
+                                "the mirror catches up after a lost connection",
+                                Checks.completes(DISCONNECTED, LOST_READ))
+                        .after(first),
+                check("mirror-survives-expiry", "the mirror goes on in a new session", Checks.completes(EXPIRED))
+                        .after(first),
+                check(
+                                "mirror-does-not-poll",
+                                "the mirror waits for watches and does not poll",
+                                e -> Polling.isAbsent(e.phase(IDLE)))
+                        .after(first));
+    }
+
+    private static Verdict predicted(Evidence evidence, Question<Long> question, String why) {
+        List<String> events = evidence.phase(EXPERIMENT).get(EVENTS.of(question.id()));
+        return question.answer(evidence).compare((long) events.size(), "the lab's client got {0}: {1}", events, why);
+    }
+}

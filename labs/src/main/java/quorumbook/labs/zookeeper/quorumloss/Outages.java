@@ -1,0 +1,186 @@
+package quorumbook.labs.zookeeper.quorumloss;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.Settling;
+import quorumbook.labs.observe.Srvr;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.workload.TreeWalk;
+
+/**
+ * Takes the majority away twice: for the predictions, and for the learner's program. Followers are paused and not killed, because the
+ * leader then goes on for {@code syncLimit} ticks and logs a write that it cannot commit.
+ */
+final class Outages {
+    static final String EXPERIMENT = "one server fails, and then a second";
+    static final String HEALTHY = "all servers run";
+    static final String OUTAGE = "the majority is lost for a while";
+
+    static final String IN_FLIGHT = "order-3";
+    static final String DURING = "order-4";
+
+    static final Note<Long> TOLERATED = Note.number("failures that writes survived");
+    static final Note<Boolean> READ = Note.flag("a minority answered a read");
+    static final Note<Boolean> RETURNED_EARLY = Note.flag("append returned without a majority");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    /** A client with one address tries to connect at least every two seconds, and then fails its waiting requests. */
+    private static final Duration FAILED_ATTEMPT = Duration.ofMillis(2_500);
+
+    private final Trial trial;
+    private final Cluster cluster;
+
+    Outages(Trial trial) {
+        this.trial = trial;
+        this.cluster = trial.cluster();
+    }
+
+    void run() throws Exception {
+        trial.phase(EXPERIMENT);
+        repair();
+        experiment(awaitLeader());
+        NodeId leader = awaitLeader();
+        String log = trial.given("log") + "-" + trial.number();
+        ZooKeeper reader = trial.client(cluster.client(leader).toString());
+        reader.create(log, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        List<Worker> clients = trial.workers("client", 2);
+        trial.phase(HEALTHY);
+        for (int each = 0; each < clients.size(); each++) {
+            Worker client = clients.get(each);
+            client.connectTo(new Reach(client.link(leader).endpoint().toString(), ""))
+                    .start(Call.of("append", log, "order-" + (each + 1)));
+        }
+        for (Worker client : clients) {
+            client.awaitReturn();
+        }
+        clients.get(0)
+                .awaitThat(
+                        "the log after append(…)",
+                        List.of("order-1", "order-2"),
+                        () -> new Subtree(see(reader, log))
+                                .childData().values().stream().sorted().toList());
+
+        trial.phase(OUTAGE);
+        interruptWrites(leader, log, clients.get(0), clients.get(1));
+        NodeId next = awaitLeader();
+        for (Worker client : clients) {
+            client.awaitReturn();
+        }
+        trial.bench().note(see(trial.client(cluster.client(next).toString()), log));
+    }
+
+    /** The lesson has the learner break servers. */
+    private void repair() {
+        cluster.conditions().forEach((server, condition) -> {
+            if (condition == Condition.STOPPED || condition == Condition.DIED) {
+                cluster.start(server);
+            } else if (condition == Condition.PAUSED) {
+                cluster.resume(server);
+            } else if (condition == Condition.ISOLATED) {
+                cluster.rejoin(server);
+            }
+        });
+    }
+
+    private void experiment(NodeId leader) throws Exception {
+        ZooKeeper client = trial.client(cluster.client(leader).toString());
+        String path = trial.given("log") + "-experiment-" + trial.number();
+        trial.during(new Fault.Pause(follower(leader, 0)), () -> {
+            // If this fails, the machine is too busy for the experiment and every check is unknown.
+            client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            trial.during(new Fault.Pause(follower(leader, 1)), () -> {
+                trial.note(TOLERATED, works(() -> client.setData(path, new byte[1], -1)) ? 2L : 1L);
+                awaitLooking(leader);
+                trial.note(READ, works(() -> client.getData(path, false, null)));
+            });
+        });
+    }
+
+    private void interruptWrites(NodeId leader, String log, Worker first, Worker second) throws Exception {
+        ClientLink link = first.link(leader);
+        long writes = link.requests(RequestKind.WRITE);
+        trial.during(
+                new Fault.Pause(follower(leader, 0)),
+                () -> trial.during(new Fault.Pause(follower(leader, 1)), () -> {
+                    first.start(Call.of("append", log, IN_FLIGHT));
+                    awaitLooking(leader);
+                    if (link.requests(RequestKind.WRITE) == writes
+                            && first.end().isEmpty()) {
+                        throw new ClusterException(
+                                "append sent no write before the leader stepped down. Is the machine busy?");
+                    }
+                    second.start(Call.of("append", log, DURING));
+                    Callable<Boolean> returned = () -> Stream.of(first, second)
+                            .anyMatch(each ->
+                                    each.end().isPresent() && each.failure().isEmpty());
+                    Waited unused = trial.bench().patience().quiet(FAILED_ATTEMPT, returned);
+                    trial.note(RETURNED_EARLY, returned.call());
+                }));
+    }
+
+    private NodeId follower(NodeId leader, int index) {
+        return cluster.spec().nodes().stream()
+                .map(NodeSpec::id)
+                .filter(server -> !server.equals(leader))
+                .toList()
+                .get(index);
+    }
+
+    private NodeId awaitLeader() throws InterruptedException {
+        Eventually.Sight<Observation> sight = Settling.await(cluster, TIMEOUT);
+        return sight.last()
+                .filter(settled -> sight.satisfied())
+                .flatMap(Observation::leader)
+                .orElseThrow(() -> new ClusterException(
+                        "The four servers have not elected a leader within " + TIMEOUT.toSeconds() + " s."));
+    }
+
+    private void awaitLooking(NodeId leader) throws InterruptedException {
+        if (!Eventually.look(
+                        TIMEOUT,
+                        () -> Srvr.parse(FourLetterWords.ask("srvr", leader, cluster.client(leader), TIMEOUT))
+                                .role(),
+                        Role.LOOKING::equals)
+                .satisfied()) {
+            throw new ClusterException(leader + " has not stepped down without a majority.");
+        }
+    }
+
+    private Event.TreeSeen see(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        return TreeWalk.see(client, path, trial.bench().clock());
+    }
+
+    private static boolean works(Trial.Action request) throws Exception {
+        try {
+            request.run();
+            return true;
+        } catch (KeeperException.ConnectionLossException e) {
+            return false;
+        }
+    }
+}
