@@ -132,12 +132,11 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * Loses the next request of that kind before the server gets it, and the connection with it. ZooKeeper's alone.
+     * Loses the next request of that kind before the server gets it, and the connection with it.
      *
      * @param below as above
      */
     public Proof loseNextRequest(RequestKind kind, String below) {
-        requireZooKeeper("requests to ");
         requireAskable(kind, below);
         disturb(new Disturbance("lost", done -> done.losses().stream().findFirst()));
         gate.want(kind, below, Gate.Fate.NEVER_ARRIVES);
@@ -146,12 +145,12 @@ public final class ClientLink implements AutoCloseable {
 
     /**
      * Holds the reply to the next request of that kind, and all that is said behind it in either direction: whatever is
-     * done to the server now happens between that request and the client's next one. ZooKeeper's alone.
+     * done to the server now happens between that request and the client's next one. A Kafka client's requests that
+     * were sent before the reply came are not held.
      *
      * @param below as above
      */
     public Proof holdNextReply(RequestKind kind, String below) {
-        requireZooKeeper("replies of ");
         requireAskable(kind, below);
         disturb(new Disturbance("held", done -> done.heldReply().map(words -> words + "; the answer was held")));
         gate.want(kind, below, Gate.Fate.HELD);

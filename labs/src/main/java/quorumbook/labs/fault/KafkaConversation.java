@@ -39,7 +39,11 @@ final class KafkaConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int apiKey = buffer.getShort(4);
         int correlation = buffer.getInt(8);
+        gate.asked(apiKey);
         if (gate.claims(apiKey, String::isEmpty)) {
+            if (gate.losesRequest("request " + correlation + " never reached the broker")) {
+                return Optional.empty();
+            }
             losing = OptionalInt.of(correlation);
         }
         if (ApiKeys.hasId(apiKey) && BrokerNames.areIn(ApiKeys.forId(apiKey))) {
@@ -61,8 +65,9 @@ final class KafkaConversation implements Conversation {
         RequestHeader header = naming.remove(correlation);
         if (losing.isPresent() && losing.getAsInt() == correlation) {
             losing = OptionalInt.empty();
-            gate.lost("the broker answered request " + correlation + " with " + frame.length + " bytes");
-            return Optional.empty();
+            if (gate.loses("the broker answered request " + correlation + " with " + frame.length + " bytes")) {
+                return Optional.empty();
+            }
         }
         return Optional.of(header == null ? frame : names.rewritten(frame, header));
     }
