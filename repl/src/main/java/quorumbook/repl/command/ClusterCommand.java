@@ -31,7 +31,8 @@ final class ClusterCommand implements Command {
     @Override
     public String more() {
         return "The epoch is the one on the server's disk. A partition's log end and high watermark are what each broker reports "
-                + "for its own replica. With `--watch`, the view is updated until you press a key or Ctrl-C.";
+                + "for its own replica. A consumer group's lag is the high watermark minus its committed offset. "
+                + "With `--watch`, the view is updated until you press a key or Ctrl-C.";
     }
 
     @Override
@@ -58,6 +59,11 @@ final class ClusterCommand implements Command {
     }
 
     private static Page page(Attempt attempt, Observation observation) throws InterruptedException {
-        return ClusterPage.of(ClusterSight.of(attempt, observation));
+        ClusterSight sight = ClusterSight.of(attempt, observation);
+        Page page = ClusterPage.of(sight);
+        // Without partitions there is nothing to consume, or no broker that answers.
+        return sight.partitions().isEmpty()
+                ? page
+                : page.then(GroupsPage.read(attempt.bench().admin()));
     }
 }
