@@ -1,0 +1,70 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.StringSerializer;
+import quorumbook.labs.Bench;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.probe.TopicProbe;
+
+/** Creates and fills topics as the lab, for exercises about clients. */
+public final class Topics {
+    /** A member that uses the {@code consumer} protocol learns of a rebalance at its next heartbeat: by default within 5 s. */
+    public static final KRaft ONE_BROKER = KRaft.combined(1)
+            .with(ServerSettings.DEFAULT
+                    .with("group.consumer.min.heartbeat.interval.ms", 500)
+                    .with("group.consumer.heartbeat.interval.ms", 500));
+
+    private Topics() {}
+
+    /** Creates a topic with one replica, and returns when the broker serves its partitions. */
+    public static void create(Bench bench, String topic, int partitions)
+            throws ExecutionException, InterruptedException {
+        bench.admin()
+                .createTopics(List.of(new NewTopic(topic, partitions, (short) 1)))
+                .all()
+                .get();
+        TopicProbe.ends(bench.admin(), TopicProbe.current(bench, topic));
+    }
+
+    /** Creates a topic for this trial alone, named after the given value {@code topic}, and returns its name. */
+    public static String fresh(Trial trial, String purpose, int partitions)
+            throws ExecutionException, InterruptedException {
+        String topic = trial.given("topic") + "-" + purpose + "-" + trial.number();
+        create(trial.bench(), topic, partitions);
+        return topic;
+    }
+
+    /** Writes the values to the partitions in turn. Each partition gets one batch, which a consumer fetches as a whole. */
+    public static void append(Bench bench, String topic, int partitions, List<String> values)
+            throws ExecutionException, InterruptedException {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", bench.cluster().bootstrapServers(),
+                "linger.ms", 10_000,
+                "request.timeout.ms", 10_000,
+                "delivery.timeout.ms", 30_000,
+                "max.block.ms", 20_000);
+        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        try {
+            List<Future<RecordMetadata>> sends = new ArrayList<>();
+            for (String value : values) {
+                sends.add(producer.send(new ProducerRecord<>(topic, sends.size() % partitions, value, value)));
+            }
+            producer.flush();
+            for (Future<RecordMetadata> send : sends) {
+                send.get();
+            }
+        } finally {
+            producer.close(Duration.ZERO);
+        }
+    }
+}

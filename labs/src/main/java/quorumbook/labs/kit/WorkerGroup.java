@@ -1,0 +1,213 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Patience;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.probe.GroupProbe;
+import quorumbook.labs.probe.GroupStatus;
+import quorumbook.labs.program.Report;
+
+/** A Kafka consumer group whose members are workers. They call {@code report("processed", value)} for each record. */
+public final class WorkerGroup {
+    public static final String PROCESSED = "processed";
+
+    private static final Note<String> STATE = Note.text("group ");
+    private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Trial trial;
+    private final String id;
+    private final List<Worker> members = new ArrayList<>();
+    private final Set<String> processed = ConcurrentHashMap.newKeySet();
+    private final Map<ReportKey, String> lastReports = new ConcurrentHashMap<>();
+    private final AtomicInteger processedReports = new AtomicInteger();
+    private final AtomicInteger otherReports = new AtomicInteger();
+
+    private record ReportKey(String worker, String what) {}
+
+    public WorkerGroup(Trial trial, String id) {
+        this.trial = trial;
+        this.id = id;
+        trial.closeAtEnd(this::removeRemainingMembers);
+    }
+
+    /** Makes the broker create {@code __consumer_offsets}, so that the learner's first consumer does not wait for it. */
+    public static void prepare(Bench bench) throws InterruptedException {
+        Eventually.holds(
+                BROKER_TIMEOUT.multipliedBy(3),
+                () -> GroupProbe.status(bench.admin(), "quorumbook", BROKER_TIMEOUT)
+                        .members()
+                        .isEmpty());
+    }
+
+    /** For a check: the values that were reported as processed, in order. Ends the check as unknown if there are none. */
+    public static List<String> processed(Evidence phase) {
+        List<String> values =
+                phase.reports(PROCESSED).stream().map(Event.Reported::value).toList();
+        Verdicts.require(!values.isEmpty(), "the lab has not recorded any processed record");
+        return values;
+    }
+
+    /** The values that occur more than once, sorted. */
+    public static List<String> repeated(List<String> values) {
+        return values.stream()
+                .filter(value -> values.indexOf(value) != values.lastIndexOf(value))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    public String id() {
+        return id;
+    }
+
+    /** A worker whose reports and failures this group follows. */
+    public Worker member(String name) {
+        Worker worker = trial.worker(name).onReport(this::receive);
+        members.add(worker);
+        return worker;
+    }
+
+    /** A program may report its state after every poll, so only changes are recorded. Every processed record is. */
+    private void receive(Report report) {
+        boolean isRecord = report.what().equals(PROCESSED);
+        ReportKey key = new ReportKey(report.client(), report.what());
+        if (!isRecord && report.value().equals(lastReports.get(key))) {
+            return;
+        }
+        if ((isRecord ? processedReports : otherReports).incrementAndGet() > Worker.MAX_REPORTS) {
+            lastReports.replace(key, report.value());
+            return;
+        }
+        trial.record(at -> new Event.Reported(at, report.client(), report.what(), report.value()));
+        lastReports.put(key, report.value());
+        if (isRecord) {
+            processed.add(report.value());
+        }
+    }
+
+    public Optional<String> lastReport(Worker worker, String what) {
+        return Optional.ofNullable(lastReports.get(new ReportKey(worker.name(), what)));
+    }
+
+    public boolean hasProcessed(List<String> values) {
+        return processed.containsAll(values);
+    }
+
+    /** The value counts as not processed until it is reported again. */
+    public void forget(String value) {
+        processed.remove(value);
+    }
+
+    public void awaitProcessed(List<String> values) throws InterruptedException {
+        await(
+                "the list of processed values",
+                Message.of("{0}", values),
+                Worker.CALL_TIMEOUT,
+                () -> Message.of(
+                        "{0}", values.stream().filter(processed::contains).toList()));
+    }
+
+    /**
+     * Waits until {@code actual} returns the expected text. After a timeout, or if a member throws, the trial ends and its phase
+     * fails.
+     *
+     * @param subject completes "… in group G is …"
+     * @throws ClusterException if {@code actual} still throws at the end, which says nothing about the learner's program
+     */
+    public void await(String subject, String expected, Duration timeout, Callable<String> actual)
+            throws InterruptedException {
+        Patience patience = trial.bench().patience();
+        Eventually.Sight<String> seen = patience.look(
+                timeout, actual, text -> text.equals(expected) || failedMember().isPresent());
+        if (seen.failure().isPresent()) {
+            throw new ClusterException(
+                    "The broker did not describe group " + id + ". Look at /cluster: does it run?",
+                    seen.failure().get());
+        }
+        Optional<Worker> failed = failedMember();
+        if (failed.isPresent()) {
+            failed.get().awaitReturn();
+        }
+        boolean met = seen.value().equals(expected);
+        Optional<Waited> waited = met ? Optional.empty() : Optional.of(patience.waited());
+        boolean returned = members.stream().anyMatch(member -> member.end().isPresent());
+        String text = !met && returned ? Message.of("{0}; your method has returned", seen.value()) : seen.value();
+        trial.record(at -> new Event.Awaited(at, "group " + id, subject, expected, text, waited));
+        trial.continueIf(met);
+    }
+
+    private Optional<Worker> failedMember() {
+        return members.stream().filter(member -> member.failure().isPresent()).findFirst();
+    }
+
+    public GroupStatus state() throws ExecutionException, InterruptedException, TimeoutException {
+        return GroupProbe.status(trial.bench().admin(), id, BROKER_TIMEOUT);
+    }
+
+    /** Adds the assignment, the committed offsets and the lag to the timeline. */
+    public GroupStatus record() throws ExecutionException, InterruptedException, TimeoutException {
+        GroupStatus status = state();
+        List<List<Integer>> assignment =
+                status.members().stream().map(GroupStatus.Member::numbers).toList();
+        List<Long> lag = status.partitions().stream()
+                .flatMap(progress -> progress.lag().stream().boxed())
+                .toList();
+        trial.note(
+                STATE.of(id),
+                Message.of(
+                        "{0}, {1} protocol; partitions of each member: {2}; lag of each committed offset: {3}",
+                        status.state(), status.protocol(), assignment, lag));
+        for (GroupStatus.Progress progress : status.partitions()) {
+            progress.committed()
+                    .ifPresent(offset -> trial.record(at -> new Event.OffsetSeen(
+                            at, "group " + id, progress.partition().toString(), offset)));
+        }
+        return status;
+    }
+
+    /** Kills the JVM and removes its members from the group, so that the trial need not wait for their session timeout. */
+    public void crash(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
+        members.remove(worker);
+        worker.kill();
+        remove(isOfThatWorker);
+    }
+
+    private void remove(Predicate<GroupStatus.Member> chosen) throws Exception {
+        List<GroupStatus.Member> leaving =
+                state().members().stream().filter(chosen).toList();
+        List<String> ids = leaving.stream().map(GroupStatus.Member::id).toList();
+        MemberRemoval.request(trial.bench().admin(), id, leaving);
+        if (!Eventually.holds(
+                BROKER_TIMEOUT, () -> state().members().stream().noneMatch(member -> ids.contains(member.id())))) {
+            throw new ClusterException("The broker did not remove a killed member from group " + id + ".");
+        }
+    }
+
+    /** A group with members cannot be deleted, so without this {@code /reset} would have to restart the cluster. */
+    private void removeRemainingMembers() {
+        try {
+            remove(member -> true);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            LoggerFactory.getLogger(WorkerGroup.class).warn("group {} still has members", id, e);
+        }
+    }
+}
