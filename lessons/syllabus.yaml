@@ -50,9 +50,14 @@ tracks:
       - title: Durability
         lessons:
           - {name: acks, difficulty: medium, minutes: 30}
+          - {name: idempotence, difficulty: medium, minutes: 20}
           - {name: n-minus-one, difficulty: medium, minutes: 20}
           - {name: crash-recovery, difficulty: medium, minutes: 15}
           - {name: controller-election, difficulty: medium, minutes: 15}
+      - title: Consumers
+        lessons:
+          - {name: consumer-groups, difficulty: medium, minutes: 30}
+          - {name: offset-commits, difficulty: medium, minutes: 30}
       - title: Scale
         lessons:
           - {name: add-a-broker, difficulty: medium, minutes: 20}

@@ -6,11 +6,14 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.kafka.acks.Acks;
 import quorumbook.labs.kafka.addabroker.AddABroker;
+import quorumbook.labs.kafka.consumergroups.ConsumerGroups;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.firstclient.FirstClient;
+import quorumbook.labs.kafka.idempotence.Idempotence;
 import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
+import quorumbook.labs.kafka.offsetcommits.OffsetCommits;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
 import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
@@ -55,6 +58,9 @@ public final class Catalogue {
             new LoadBalancing(),
             new FirstClient(),
             new TopicsAndOrder(),
+            new Idempotence(),
+            new ConsumerGroups(),
+            new OffsetCommits(),
             new ControllerElection(),
             new NMinusOne(),
             new Acks(),

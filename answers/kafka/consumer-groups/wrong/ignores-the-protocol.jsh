@@ -1,0 +1,23 @@
+// caught by: consumer-joins-the-group
+// Always uses the default protocol.
+void consume(String topic, String group, String protocol) throws Exception {
+    Set<Integer> owned = new TreeSet<>();
+    try (var reader = consumer(group)) {
+        reader.subscribe(List.of(topic), new ConsumerRebalanceListener() {
+            public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+                partitions.forEach(each -> owned.add(each.partition()));
+                report("owns", owned);
+            }
+
+            public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+                partitions.forEach(each -> owned.remove(each.partition()));
+                report("owns", owned);
+            }
+        });
+        while (true) {
+            for (var each : reader.poll(Duration.ofMillis(500))) {
+                report("processed", each.value());
+            }
+        }
+    }
+}

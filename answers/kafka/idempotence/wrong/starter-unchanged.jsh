@@ -1,0 +1,2 @@
+// caught by: values-are-written
+// the starter file

@@ -1,0 +1,2 @@
+// caught by: records-are-processed
+// the lesson's own lines

@@ -1,0 +1,5 @@
+/** The exercise kafka/idempotence. */
+@NullMarked
+package quorumbook.labs.kafka.idempotence;
+
+import org.jspecify.annotations.NullMarked;
