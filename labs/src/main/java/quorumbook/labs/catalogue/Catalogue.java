@@ -6,11 +6,14 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.kafka.acks.Acks;
 import quorumbook.labs.kafka.addabroker.AddABroker;
+import quorumbook.labs.kafka.consumergroups.ConsumerGroups;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.firstclient.FirstClient;
+import quorumbook.labs.kafka.idempotence.Idempotence;
 import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
+import quorumbook.labs.kafka.offsetcommits.OffsetCommits;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
 import quorumbook.labs.zookeeper.acl.Acl;
@@ -69,6 +72,9 @@ public final class Catalogue {
             new LeaderFencing(),
             new FirstClient(),
             new TopicsAndOrder(),
+            new Idempotence(),
+            new ConsumerGroups(),
+            new OffsetCommits(),
             new ControllerElection(),
             new NMinusOne(),
             new Acks(),
