@@ -116,7 +116,7 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
         return marks;
     }
 
-    private static AbstractResponse asked(Socket socket, ApiKeys what, AbstractRequest request) throws IOException {
+    static AbstractResponse asked(Socket socket, ApiKeys what, AbstractRequest request) throws IOException {
         RequestHeader header = new RequestHeader(what, request.version(), "quorumbook-cluster", what.id);
         ByteBuffer bytes = request.serializeWithHeader(header);
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());

@@ -1,5 +1,6 @@
 package quorumbook.repl.command;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.observe.CurrentEpochs;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Observation;
@@ -100,6 +102,9 @@ record ClusterSight(
                 brokers.put(number, addresses.get(node));
             }
         });
+        if (observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED)) {
+            return withoutAdminClient(brokers);
+        }
         try {
             return new Topics(PartitionLook.all(attempt.bench().admin(), brokers, KAFKAS_PATIENCE), Optional.empty());
         } catch (ExecutionException | TimeoutException e) {
@@ -107,6 +112,17 @@ record ClusterSight(
                     ? "not within " + KAFKAS_PATIENCE.toSeconds() + " s"
                     : "" + e.getCause();
             return new Topics(List.of(), Optional.of("The brokers did not describe their topics: " + why + "."));
+        }
+    }
+
+    /** The admin client may send its request to the paused broker. */
+    private static Topics withoutAdminClient(Map<Integer, Endpoint> brokers) {
+        try {
+            BrokerMetadata metadata =
+                    BrokerMetadata.of(brokers.values().iterator().next(), KAFKAS_PATIENCE);
+            return new Topics(metadata.withOffsets(brokers, KAFKAS_PATIENCE), Optional.empty());
+        } catch (IOException e) {
+            return new Topics(List.of(), Optional.of("The brokers did not describe their topics: " + e + "."));
         }
     }
 
