@@ -188,6 +188,15 @@ public final class Trial {
                 == checks.length;
     }
 
+    /** Whether each question has a readable answer. A long experiment can be left out until then. */
+    public boolean isAnswered(Question<?>... questions) {
+        History history = bench.history();
+        return Stream.of(questions)
+                .allMatch(question -> history.prediction(question.id())
+                        .filter(answer -> lab.isReadable(bench.given(), question.id(), answer.answer()))
+                        .isPresent());
+    }
+
     public void record(Function<Instant, Event> event) {
         bench.journal().note(event);
     }

@@ -1,6 +1,7 @@
 package quorumbook.labs.kit;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 import quorumbook.labs.Verdict;
 
 /** Verdicts from message templates. A failure begins with {@link Evidence#expected}. */
@@ -39,6 +40,19 @@ public final class Verdicts {
 
     public static Verdict skipped(String why, Object... arguments) {
         return new Verdict.Skipped(Message.of(why, arguments));
+    }
+
+    /** The first verdict that is not a pass, or else the last one. Those after it are not computed. */
+    @SafeVarargs
+    public static Verdict firstFailure(Supplier<Verdict> first, Supplier<Verdict>... others) {
+        Verdict verdict = first.get();
+        for (Supplier<Verdict> next : others) {
+            if (verdict.outcome() != Verdict.Outcome.PASS) {
+                break;
+            }
+            verdict = next.get();
+        }
+        return verdict;
     }
 
     /** Throw the result to end the current check with that verdict. */
