@@ -10,6 +10,7 @@ import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.firstclient.FirstClient;
 import quorumbook.labs.kafka.manyclients.ManyClients;
+import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
@@ -57,6 +58,7 @@ public final class Catalogue {
             new TopicsAndOrder(),
             new ControllerElection(),
             new NMinusOne(),
+            new MinInSync(),
             new Acks(),
             new RollingRestart(),
             new EpochBeatsZxid(),

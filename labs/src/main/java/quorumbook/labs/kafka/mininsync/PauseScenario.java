@@ -1,0 +1,103 @@
+package quorumbook.labs.kafka.mininsync;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Outcome;
+import quorumbook.labs.kit.Replication;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.probe.PartitionProbe;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.workload.KafkaSender;
+
+/**
+ * Pauses one follower, then the other, and writes each time.
+ *
+ * @param reference a topic with a minimum of 2, so that the answers to the questions do not depend on the learner's setting
+ */
+record PauseScenario(Trial trial, PartitionProbe orders, PartitionProbe reference, KafkaSender all, KafkaSender one) {
+    static final String ONE_PAUSED = "one follower is paused";
+    static final String BOTH_PAUSED = "both followers are paused";
+
+    static final Note<Long> MINIMUM = Note.number("min.insync.replicas");
+    static final Note<Long> WAITED = Note.number("milliseconds until the acknowledgement");
+    static final Note<Boolean> ACKS_1_ACKNOWLEDGED = Note.flag("acknowledged with acks=1");
+
+    /** Of the learner's topic; the subject is the size of the ISR. */
+    static final Note<Boolean> ACKNOWLEDGED = Note.flag("acknowledged with acks=all and an ISR of ");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    static void run(Trial trial) throws Exception {
+        Bench bench = trial.bench();
+        PartitionProbe orders = new PartitionProbe(bench, trial.given("orders"));
+        Event.PartitionSeen before = orders.awaitFullyReplicated();
+        List<Integer> brokers = before.replicas().stream()
+                .map(Event.Replica::broker)
+                .sorted(Comparator.comparing(broker -> broker != before.leader().orElseThrow()))
+                .toList();
+        // A broker that knows this new topic also knows the learner's last change.
+        PartitionProbe reference =
+                Replication.createTopic(bench, orders.topic() + "-check-" + trial.number(), brokers, 2);
+        trial.note(MINIMUM, Long.parseLong(TopicProbe.minimum(bench.admin(), orders.topic())));
+        NodeId leader = NodeId.kafka(brokers.get(0));
+        try (KafkaSender all = Replication.producer(bench, leader, "all");
+                KafkaSender one = Replication.producer(bench, leader, "1")) {
+            new PauseScenario(trial, orders, reference, all, one)
+                    .pause(NodeId.kafka(brokers.get(1)), NodeId.kafka(brokers.get(2)));
+        }
+    }
+
+    private void pause(NodeId first, NodeId second) throws Exception {
+        // The first write to a topic fetches metadata from any broker, so it must come before a pause.
+        for (KafkaSender producer : List.of(all, one)) {
+            isAcknowledged(producer, orders);
+            isAcknowledged(producer, reference);
+        }
+        trial.phase(ONE_PAUSED);
+        trial.during(new Fault.Pause(first), () -> {
+            long begun = System.nanoTime();
+            var unused = one.send(orders.topic(), "lab", "lets the follower fall behind");
+            Replication.write(all, reference.topic(), 1);
+            trial.note(WAITED, Duration.ofNanos(System.nanoTime() - begun).toMillis());
+            trial.bench().note(orders.awaitIsr());
+            trial.note(ACKNOWLEDGED.of(2), isAcknowledged(all, orders));
+            trial.phase(BOTH_PAUSED);
+            trial.during(new Fault.Pause(second), this::writeToTheLeaderAlone);
+        });
+        trial.phase("the followers catch up");
+        trial.bench().note(orders.awaitFullyReplicated());
+    }
+
+    private void writeToTheLeaderAlone() throws InterruptedException {
+        // A follower of an idle partition does not fall behind.
+        Replication.write(one, orders.topic(), 1);
+        Replication.write(one, reference.topic(), 1);
+        trial.bench().note(orders.awaitIsr());
+        trial.bench().note(reference.awaitIsr());
+        trial.note(ACKNOWLEDGED.of(1), isAcknowledged(all, orders));
+        trial.note(ACKS_1_ACKNOWLEDGED, isAcknowledged(one, reference));
+    }
+
+    /** False only for NotEnoughReplicas. A timeout says nothing, so that write is repeated. */
+    private static boolean isAcknowledged(KafkaSender producer, PartitionProbe partition) throws InterruptedException {
+        Eventually.Sight<Outcome> sight = Eventually.look(
+                TIMEOUT,
+                Duration.ofMillis(500),
+                () -> producer.send(partition.topic(), "lab", "test").get(),
+                outcome -> outcome instanceof Outcome.Ok
+                        || outcome.equals(new Outcome.Failed("NotEnoughReplicasException")));
+        if (!sight.satisfied()) {
+            throw new Trouble("The lab could not write to topic " + partition.topic() + ": "
+                    + sight.last().map(Outcome::toString).orElse("no answer") + ".");
+        }
+        return sight.value() instanceof Outcome.Ok;
+    }
+}
