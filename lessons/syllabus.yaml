@@ -52,6 +52,7 @@ tracks:
           - {name: acks, difficulty: medium, minutes: 30}
           - {name: n-minus-one, difficulty: medium, minutes: 20}
           - {name: min-in-sync, difficulty: medium, minutes: 15}
+          - {name: unclean-election, difficulty: medium, minutes: 15}
           - {name: crash-recovery, difficulty: medium, minutes: 15}
           - {name: controller-election, difficulty: medium, minutes: 15}
       - title: Scale

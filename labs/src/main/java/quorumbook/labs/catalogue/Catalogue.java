@@ -14,6 +14,7 @@ import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
+import quorumbook.labs.kafka.uncleanelection.UncleanElection;
 import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
 import quorumbook.labs.zookeeper.configuration.Configuration;
 import quorumbook.labs.zookeeper.discovery.Discovery;
@@ -59,6 +60,7 @@ public final class Catalogue {
             new ControllerElection(),
             new NMinusOne(),
             new MinInSync(),
+            new UncleanElection(),
             new Acks(),
             new RollingRestart(),
             new EpochBeatsZxid(),

@@ -1,0 +1,145 @@
+package quorumbook.labs.kafka.uncleanelection;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.Faults;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Replication;
+import quorumbook.labs.observe.MetadataLog;
+import quorumbook.labs.probe.PartitionProbe;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.workload.KafkaSender;
+
+/** Takes the two topics offline, and reads what the learner has made of them. */
+final class OfflineTopics {
+    static final int ACKNOWLEDGED = 10;
+    static final Note<List<String>> DOWN = Note.words("nodes down", " ");
+    static final Note<List<String>> UNCLEAN_ENABLED = Note.words("unclean election enabled for", ", ");
+
+    private static final Note<Long> OFFLINE_EPOCH = Note.number("leader epoch while offline");
+    private static final List<Integer> BROKERS = List.of(1, 2, 3);
+    private static final NodeId LEADER = NodeId.kafka(1);
+
+    // kafka2 comes first in the assignment and has the shorter log, which shows that the election does not compare
+    // logs.
+    private static final int ON_KAFKA2 = 4;
+    private static final int ON_KAFKA3 = 8;
+
+    private final Bench bench;
+    private final PartitionProbe clicks;
+    private final List<PartitionProbe> both;
+
+    OfflineTopics(Bench bench) {
+        this.bench = bench;
+        this.clicks = new PartitionProbe(bench, bench.given().value("clicks"));
+        this.both = List.of(clicks, new PartitionProbe(bench, bench.given().value("payments")));
+    }
+
+    void setUp() throws Exception {
+        for (PartitionProbe partition : both) {
+            Replication.createTopic(bench, partition.topic(), BROKERS, 1);
+        }
+        try (KafkaSender producer = Replication.producer(bench, LEADER, "all")) {
+            write(producer, 0, ON_KAFKA2);
+            Faults.during(new Fault.Pause(NodeId.kafka(2)), bench.cluster(), bench.journal(), () -> {
+                write(producer, ON_KAFKA2, ON_KAFKA3);
+                return Faults.during(new Fault.Pause(NodeId.kafka(3)), bench.cluster(), bench.journal(), () -> {
+                    write(producer, ON_KAFKA3, ACKNOWLEDGED);
+                    Replication.inflict(bench, new Fault.Crash(LEADER));
+                    return true;
+                });
+            });
+        }
+        for (PartitionProbe partition : both) {
+            bench.note(partition.await("go offline", seen -> seen.leader().isEmpty()));
+        }
+        if (!Eventually.holds(Duration.ofSeconds(30), this::areRunningBrokersElectable)) {
+            throw new Trouble("kafka2 and kafka3 did not return to the cluster within 30 s.");
+        }
+        long epoch = clicks.current().orElseThrow().leaderEpoch();
+        bench.journal().note(at -> OFFLINE_EPOCH.event(at, epoch));
+    }
+
+    /** Waits for the ISR first: a follower that was paused a moment ago still has a fetch open, and would get the records. */
+    private void write(KafkaSender producer, int from, int to) throws InterruptedException {
+        for (PartitionProbe partition : both) {
+            partition.awaitLogEnd(from);
+            Replication.write(producer, partition.topic(), to - from);
+        }
+    }
+
+    /** The controller elects among the brokers that are not fenced, and needs some seconds to notice a change. */
+    private boolean areRunningBrokersElectable() throws ExecutionException, InterruptedException {
+        Set<NodeId> unfenced = bench.admin().describeCluster().nodes().get().stream()
+                .map(node -> NodeId.kafka(node.id()))
+                .collect(Collectors.toSet());
+        return BROKERS.stream()
+                .map(NodeId::kafka)
+                .allMatch(node -> unfenced.contains(node) == (bench.cluster().condition(node) == Condition.RUNNING));
+    }
+
+    /** Every election raises the leader epoch, even if its winner has died since. */
+    boolean isBeforeElection() throws InterruptedException {
+        return clicks.current().map(seen -> (long) seen.leaderEpoch()).equals(OFFLINE_EPOCH.in(bench.history()));
+    }
+
+    /** Without kafka1, a topic that has no leader stays as it is. */
+    boolean isAtRest() throws IOException, ExecutionException, InterruptedException {
+        boolean waiting = bench.cluster().condition(LEADER) != Condition.RUNNING;
+        for (PartitionProbe partition : both) {
+            if (!partition.isSettled()
+                    && !(waiting && partition.current().orElseThrow().leader().isEmpty())) {
+                return false;
+            }
+        }
+        return areRunningBrokersElectable();
+    }
+
+    List<Event> inspect() throws ExecutionException, InterruptedException {
+        List<String> down = Replication.nodesDown(bench);
+        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        List<String> enabled = new ArrayList<>();
+        MetadataLog.isKnownToAll(bench.admin(), Duration.ofSeconds(2));
+        for (PartitionProbe partition : both) {
+            Optional<Event.PartitionSeen> found = partition.current();
+            if (found.isEmpty()) {
+                seen.add(new Event.LogSeen(bench.clock().instant(), partition.topic(), List.of()));
+                continue;
+            }
+            if (down.isEmpty()) {
+                seen.add(partition.awaitFullyReplicated());
+                seen.add(TopicProbe.log(bench, partition.topic()));
+            }
+            if (isUncleanEnabled(new ConfigResource(ConfigResource.Type.TOPIC, partition.topic()))) {
+                enabled.add(partition.topic());
+            }
+        }
+        if (isUncleanEnabled(new ConfigResource(ConfigResource.Type.BROKER, ""))) {
+            enabled.add("the cluster-wide default");
+        }
+        seen.add(UNCLEAN_ENABLED.event(bench.clock().instant(), enabled));
+        return seen;
+    }
+
+    private boolean isUncleanEnabled(ConfigResource resource) throws ExecutionException, InterruptedException {
+        return bench.admin().describeConfigs(List.of(resource)).all().get().values().stream()
+                .flatMap(config -> config.entries().stream())
+                .anyMatch(entry -> entry.name().equals(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)
+                        && Boolean.parseBoolean(entry.value()));
+    }
+}

@@ -1,0 +1,142 @@
+package quorumbook.labs.kafka.uncleanelection;
+
+import static quorumbook.labs.kafka.uncleanelection.OfflineTopics.ACKNOWLEDGED;
+import static quorumbook.labs.kit.Verdicts.firstFailure;
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Deadline;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Replication;
+
+/** The last in-sync replica of two topics is dead. The learner gives up records to bring one back, and lets the other wait. */
+public final class UncleanElection extends Exercise {
+    private static final Question<Long> LOST = new Question<>(
+            "lost",
+            "How many of the 10 acknowledged records does your unclean election remove from the topic?",
+            AnswerType.number());
+    private static final Question<Boolean> RESTORED = new Question<>(
+            "restored",
+            "kafka1 then returns with all 10 records on its disk. Do the removed records come back?",
+            AnswerType.yesOrNo());
+
+    /** In a prediction's situation. */
+    private static final Note<Boolean> BEFORE_ELECTION = Note.flag("before the election");
+
+    public UncleanElection() {
+        super(named("kafka/unclean-election")
+                .on(KRaft.separate(3, 1).with(Replication.SETTINGS), Capability.KILL, Capability.PAUSE)
+                .given(draw -> draw.word("clicks", "clicks-").word("payments", "payments-"))
+                .setUp(bench -> new OfflineTopics(bench).setUp())
+                .asks(LOST, RESTORED)
+                .inspect(bench -> new OfflineTopics(bench).inspect()));
+    }
+
+    @Override
+    public Map<String, String> situation(Bench bench, String question) throws InterruptedException {
+        Map<String, String> situation = new HashMap<>();
+        BEFORE_ELECTION.put(situation, new OfflineTopics(bench).isBeforeElection());
+        return situation;
+    }
+
+    @Override
+    public boolean isAtRest(Bench bench) throws IOException, ExecutionException, InterruptedException {
+        return new OfflineTopics(bench).isAtRest();
+    }
+
+    @Override
+    public List<Check> checks() {
+        String done = "recovery-is-complete";
+        String clicks = "clicks-did-not-wait";
+        return List.of(
+                check(done, "you finished the steps, and all brokers run", UncleanElection::complete),
+                check(clicks, "the clicks topic got a leader without kafka1", UncleanElection::clicks)
+                        .after(done),
+                check("payments-lost-nothing", "the payments topic has all its records", UncleanElection::payments)
+                        .after(done),
+                check("loss-was-predicted", "you predicted what the election loses", UncleanElection::predictions)
+                        .after(clicks),
+                safety("unclean-election-is-off", "automatic unclean election is off", UncleanElection::off));
+    }
+
+    private static Verdict complete(Evidence evidence) {
+        List<String> down = evidence.get(OfflineTopics.DOWN);
+        return down.isEmpty()
+                ? pass("all brokers run")
+                : evidence.expected("you answer the questions, hold the election, and only then start kafka1")
+                        .see("/cluster")
+                        .actual("not running: {0}", down);
+    }
+
+    /** Counted from the end of the log, since an election removes nothing from its beginning. */
+    private static long lostClicks(Evidence evidence) {
+        List<Long> offsets = Replication.survivingOffsets(evidence, evidence.given("clicks"));
+        return ACKNOWLEDGED
+                - offsets.stream().mapToLong(offset -> offset + 1).max().orElse(0);
+    }
+
+    private static Verdict clicks(Evidence evidence) {
+        long lost = lostClicks(evidence);
+        Failure failure = evidence.expected(
+                "kafka2 or kafka3 becomes the leader of {0} while kafka1 is down", evidence.given("clicks"));
+        if (lost == ACKNOWLEDGED) {
+            return failure.actual("the topic or all its records were deleted; /reset starts again");
+        }
+        return lost == 0
+                ? failure.actual("the topic stayed offline until kafka1 was back; /reset starts again")
+                : pass("a replica that was not in sync took over");
+    }
+
+    private static Verdict payments(Evidence evidence) {
+        String topic = evidence.given("payments");
+        int kept = Replication.survivingOffsets(evidence, topic).size();
+        return kept == ACKNOWLEDGED
+                ? pass("all {0} records are there", kept)
+                : evidence.expected("{0} waits for kafka1, and keeps its {1} records", topic, ACKNOWLEDGED)
+                        .at(Event.LogSeen.class)
+                        .actual("only {0} of them are left; /reset starts again", kept);
+    }
+
+    private static Verdict predictions(Evidence evidence) {
+        Deadline deadline = new Deadline(
+                "the election",
+                answer -> require(BEFORE_ELECTION.in(answer), "the lab has not recorded when you answered"));
+        long lost = lostClicks(evidence);
+        return firstFailure(
+                () -> deadline.metBy(evidence, LOST, RESTORED),
+                () -> LOST.answer(evidence, deadline)
+                        .compare(
+                                lost,
+                                "{0} were removed: the first running broker in Replicas was elected, and its log ended at offset {1}",
+                                lost,
+                                ACKNOWLEDGED - lost),
+                () -> RESTORED.answer(evidence, deadline)
+                        .compare(false, "they are still missing: kafka1 truncated its log to match the new leader's"));
+    }
+
+    private static Verdict off(Evidence evidence) {
+        List<String> enabled = evidence.get(OfflineTopics.UNCLEAN_ENABLED);
+        return enabled.isEmpty()
+                ? pass("unclean.leader.election.enable is false")
+                : evidence.expected("unclean.leader.election.enable is false, so that the next outage loses nothing")
+                        .see("kafka-topics --describe")
+                        .at(OfflineTopics.UNCLEAN_ENABLED)
+                        .actual("it is true for {0}", enabled);
+    }
+}
