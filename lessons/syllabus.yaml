@@ -53,6 +53,7 @@ tracks:
           - {name: n-minus-one, difficulty: medium, minutes: 20}
           - {name: min-in-sync, difficulty: medium, minutes: 15}
           - {name: unclean-election, difficulty: medium, minutes: 15}
+          - {name: high-watermark, difficulty: medium, minutes: 15}
           - {name: crash-recovery, difficulty: medium, minutes: 15}
           - {name: controller-election, difficulty: medium, minutes: 15}
       - title: Scale

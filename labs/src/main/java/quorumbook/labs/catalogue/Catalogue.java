@@ -9,6 +9,7 @@ import quorumbook.labs.kafka.addabroker.AddABroker;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.firstclient.FirstClient;
+import quorumbook.labs.kafka.highwatermark.HighWatermark;
 import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
@@ -61,6 +62,7 @@ public final class Catalogue {
             new NMinusOne(),
             new MinInSync(),
             new UncleanElection(),
+            new HighWatermark(),
             new Acks(),
             new RollingRestart(),
             new EpochBeatsZxid(),

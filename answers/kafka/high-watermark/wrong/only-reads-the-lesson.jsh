@@ -1,0 +1,3 @@
+// caught by: kafka2-took-over
+// Looks at the cluster, and causes no failover.
+// the lesson's own lines

@@ -1,0 +1,110 @@
+package quorumbook.labs.kafka.highwatermark;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import quorumbook.labs.Bench;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Replication;
+import quorumbook.labs.probe.PartitionProbe;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.workload.KafkaSender;
+
+/** Gives the three replicas logs of different lengths, and reads them after the learner's failover. */
+final class UnevenLogs {
+    static final int ON_KAFKA1 = 12;
+    static final int ON_KAFKA2 = 9;
+    private static final int COMMITTED = 5;
+
+    static final Note<List<String>> DOWN = Note.words("nodes down", " ");
+    static final Note<Long> CONSUMED = Note.number("records that a consumer got");
+    static final Note<Long> EPOCH_START = Note.number("start offset of kafka2's leader epoch");
+
+    private static final NodeId LEADER = NodeId.kafka(1);
+
+    private UnevenLogs() {}
+
+    /**
+     * Below min.insync.replicas the high watermark stands still (KIP-966), so this state lasts as long as the learner likes. kafka3
+     * is killed and not paused: after an unclean shutdown it is not eligible, so only kafka2 can win the election.
+     */
+    static void setUp(Bench bench) throws ExecutionException, InterruptedException {
+        String topic = bench.given().value("trades");
+        PartitionProbe partition = Replication.createTopic(bench, topic, List.of(1, 2, 3), 3);
+        try (KafkaSender all = Replication.producer(bench, LEADER, "all");
+                KafkaSender one = Replication.producer(bench, LEADER, "1")) {
+            Replication.write(all, topic, COMMITTED);
+            Replication.inflict(bench, new Fault.Crash(NodeId.kafka(3)));
+            partition.awaitLogEnd(COMMITTED);
+            Replication.write(one, topic, ON_KAFKA2 - COMMITTED);
+            bench.note(partition.awaitLogEnd(ON_KAFKA2));
+            Replication.inflict(bench, new Fault.Pause(NodeId.kafka(2)));
+            // By the time it has left the ISR, its last fetch has been answered without the next records.
+            partition.awaitIsr();
+            Replication.write(one, topic, ON_KAFKA1 - ON_KAFKA2);
+        }
+        bench.note(partition.await(
+                "keep its high watermark",
+                seen -> PartitionProbe.highWatermark(seen).equals(OptionalLong.of(COMMITTED))));
+        long consumed = consume(bench, new TopicPartition(topic, 0));
+        bench.journal().note(at -> CONSUMED.event(at, consumed));
+    }
+
+    /** The log is so small that one fetch returns all that a consumer may see. */
+    private static long consume(Bench bench, TopicPartition partition) {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", bench.cluster().client(LEADER).toString(), "enable.metrics.push", false);
+        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        try {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            int count = consumer.poll(Duration.ofSeconds(30)).count();
+            if (count == 0) {
+                throw new Trouble("The lab could not read topic " + partition.topic() + " within 30 s.");
+            }
+            return count;
+        } finally {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
+        List<String> down = Replication.nodesDown(bench);
+        List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
+        if (!down.isEmpty()) {
+            return seen;
+        }
+        PartitionProbe partition = new PartitionProbe(bench, bench.given().value("trades"));
+        if (partition.current().isEmpty()) {
+            seen.add(new Event.LogSeen(bench.clock().instant(), partition.topic(), List.of()));
+            return seen;
+        }
+        seen.add(partition.awaitFullyReplicated());
+        seen.add(TopicProbe.log(bench, partition.topic()));
+        secondEpochStart(bench, partition.topic())
+                .ifPresent(start -> seen.add(EPOCH_START.event(bench.clock().instant(), start)));
+        return seen;
+    }
+
+    /** After two header lines, the file has "epoch start-offset" for each leader epoch. */
+    private static Optional<Long> secondEpochStart(Bench bench, String topic) {
+        return bench.cluster().dataFile(NodeId.kafka(2), topic + "-0/leader-epoch-checkpoint").stream()
+                .flatMap(file -> new String(file, UTF_8).lines().skip(3))
+                .map(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .findFirst();
+    }
+}
