@@ -56,6 +56,7 @@ tracks:
           - {name: high-watermark, difficulty: medium, minutes: 15}
           - {name: crash-recovery, difficulty: medium, minutes: 15}
           - {name: controller-election, difficulty: medium, minutes: 15}
+          - {name: kraft-quorum, difficulty: medium, minutes: 15}
       - title: Scale
         lessons:
           - {name: add-a-broker, difficulty: medium, minutes: 20}

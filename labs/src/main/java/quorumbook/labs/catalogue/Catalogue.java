@@ -10,6 +10,7 @@ import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.firstclient.FirstClient;
 import quorumbook.labs.kafka.highwatermark.HighWatermark;
+import quorumbook.labs.kafka.kraftquorum.KRaftQuorum;
 import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
@@ -63,6 +64,7 @@ public final class Catalogue {
             new MinInSync(),
             new UncleanElection(),
             new HighWatermark(),
+            new KRaftQuorum(),
             new Acks(),
             new RollingRestart(),
             new EpochBeatsZxid(),
