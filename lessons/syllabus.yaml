@@ -59,8 +59,12 @@ tracks:
           - {name: acks, difficulty: medium, minutes: 30}
           - {name: idempotence, difficulty: medium, minutes: 20}
           - {name: n-minus-one, difficulty: medium, minutes: 20}
+          - {name: min-in-sync, difficulty: medium, minutes: 15}
+          - {name: unclean-election, difficulty: medium, minutes: 15}
+          - {name: high-watermark, difficulty: medium, minutes: 15}
           - {name: crash-recovery, difficulty: medium, minutes: 15}
           - {name: controller-election, difficulty: medium, minutes: 15}
+          - {name: kraft-quorum, difficulty: medium, minutes: 15}
       - title: Consumers
         lessons:
           - {name: consumer-groups, difficulty: medium, minutes: 30}

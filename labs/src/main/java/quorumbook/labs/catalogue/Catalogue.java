@@ -10,12 +10,16 @@ import quorumbook.labs.kafka.consumergroups.ConsumerGroups;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
 import quorumbook.labs.kafka.firstclient.FirstClient;
+import quorumbook.labs.kafka.highwatermark.HighWatermark;
 import quorumbook.labs.kafka.idempotence.Idempotence;
+import quorumbook.labs.kafka.kraftquorum.KRaftQuorum;
 import quorumbook.labs.kafka.manyclients.ManyClients;
+import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.offsetcommits.OffsetCommits;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
+import quorumbook.labs.kafka.uncleanelection.UncleanElection;
 import quorumbook.labs.zookeeper.acl.Acl;
 import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
 import quorumbook.labs.zookeeper.configuration.Configuration;
@@ -77,6 +81,10 @@ public final class Catalogue {
             new OffsetCommits(),
             new ControllerElection(),
             new NMinusOne(),
+            new MinInSync(),
+            new UncleanElection(),
+            new HighWatermark(),
+            new KRaftQuorum(),
             new Acks(),
             new RollingRestart(),
             new EpochBeatsZxid(),
