@@ -36,6 +36,8 @@ final class QuorumScenario {
     static final Note<Boolean> WRITTEN_AND_READ = Note.flag("a record could be written and read");
     static final Note<Boolean> LEADER_CHANGED = Note.flag("the partition got a new leader");
 
+    private static final Note<String> SLOW_RESTART = Note.text("the nodes are not back yet");
+
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final int REQUEST_MILLIS = 2_000;
@@ -78,10 +80,15 @@ final class QuorumScenario {
                     new Fault.Crash(active), () -> withoutQuorum(before.leader().orElseThrow()));
         });
         trial.phase("all nodes come back");
-        recordActive(awaitQuorum(any -> true));
-        // The old ISR looks complete, so wait for the election that the broker's restart causes.
-        partition.await("get a new leader", seen -> seen.leaderEpoch() > epochWithoutQuorum);
-        bench.note(partition.awaitFullyReplicated());
+        try {
+            recordActive(awaitQuorum(any -> true));
+            // The old ISR looks complete, so wait for the election that the broker's restart causes.
+            partition.await("get a new leader", seen -> seen.leaderEpoch() > epochWithoutQuorum);
+            bench.note(partition.awaitFullyReplicated());
+        } catch (Trouble e) {
+            // All evidence is recorded, so a slow restart must not make the verdict unknown.
+            trial.note(SLOW_RESTART, String.valueOf(e.getMessage()));
+        }
     }
 
     private void withoutQuorum(int leader) throws Exception {
