@@ -18,7 +18,7 @@ final class LiveSample {
 
     /** For the share that rotates. Each budget must hold the longest test of its kind, or that test would never run. */
     static final Map<Kind, Integer> ROTATION_SECONDS =
-            new TreeMap<>(Map.of(Kind.ANSWER, 90, Kind.PLATFORM, 200, Kind.ATTACK, 45, Kind.SANDBOX, 120));
+            new TreeMap<>(Map.of(Kind.ANSWER, 90, Kind.PLATFORM, 200, Kind.ATTACK, 45, Kind.SANDBOX, 150));
 
     private final String seed;
     private final Set<String> changedFiles;

@@ -27,6 +27,7 @@ class BuiltTest {
             "lessons/pom.xml",
             "labs/pom.xml",
             "repl/pom.xml",
+            "labs/servers/pom.xml",
             "labs/servers/zookeeper/pom.xml",
             "labs/servers/kafka-4/pom.xml",
             "labs/servers/kafka-3/pom.xml",

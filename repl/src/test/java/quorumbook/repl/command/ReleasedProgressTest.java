@@ -64,6 +64,8 @@ class ReleasedProgressTest extends AtADesk {
 
     @Test
     void nextFollowsTheNewOrderAndNamesALessonThatWasMovedBeforeTheOpenOne() {
+        goToTheEndOfTheChapter();
+
         String note = nextLesson().lines().findFirst().orElseThrow();
 
         assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/install"));
@@ -72,6 +74,7 @@ class ReleasedProgressTest extends AtADesk {
 
     @Test
     void theNoteIsNotRepeatedWithinAChapter() {
+        goToTheEndOfTheChapter();
         nextLesson();
 
         assertThat(nextLesson()).doesNotContain(NOT_OPENED, SOLVED);
@@ -94,6 +97,12 @@ class ReleasedProgressTest extends AtADesk {
         dialogue.submit("/goto kafka/introduction");
         while (desk.book().syllabus().next(desk.lesson().id()).isPresent()) {
             assertThat(nextLesson()).doesNotContain(NOT_OPENED, SOLVED);
+        }
+    }
+
+    private void goToTheEndOfTheChapter() {
+        while (!desk.lesson().id().equals(LessonId.of("zookeeper/persistent-watches"))) {
+            assertThat(nextLesson()).doesNotContain(NOT_OPENED);
         }
     }
 }
