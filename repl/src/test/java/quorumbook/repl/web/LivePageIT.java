@@ -25,6 +25,8 @@ class LivePageIT extends WorkbookWithPage {
     void thePageFollowsTheTreeAndAClickBecomesPartOfTheSubmission() throws Exception {
         desk.open(LessonId.of("zookeeper/tree"));
         openPage();
+        // A creation is listed as an event only if the page has read the tree before it.
+        awaitPage("From the data files");
         type("zk create -e /mine <b>\nzk get -w /mine");
         awaitPage("/mine", "&lt;b&gt;", "ephemeral, owner 0x", "(you)", "watched by 0x");
 
