@@ -30,7 +30,8 @@ public final class MadeTerminal implements AutoCloseable {
                 .paused(true)
                 .provider("jni")
                 .type("xterm-256color")
-                .size(Size.of(100, 60))
+                // Taller than /lessons and /help can grow: nobody is there to turn a page.
+                .size(Size.of(100, 1000))
                 .graphemeCluster(false)
                 .build();
         if (terminal instanceof AbstractPosixTerminal posix && posix.getPty() instanceof JniNativePty pair) {
