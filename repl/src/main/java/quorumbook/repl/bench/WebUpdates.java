@@ -120,6 +120,10 @@ final class WebUpdates implements Contest {
 
     @Override
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        if (changes == 0) {
+            // A creation is listed only if the page has read the tree before it.
+            time(() -> true, "From the data files");
+        }
         Cluster cluster = attempt.orElseThrow().cluster();
         ZooKeeper client = attempt.orElseThrow().bench().zooKeeper();
         String name = "bench-" + ++changes;
