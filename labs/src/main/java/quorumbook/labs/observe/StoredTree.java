@@ -18,7 +18,6 @@ import org.apache.zookeeper.txn.CreateContainerTxn;
 import org.apache.zookeeper.txn.CreateTTLTxn;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.DeleteTxn;
-import org.apache.zookeeper.txn.MultiTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +76,8 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
                 for (byte[] log : logsAfter(last, newestFirst(files, "log.", committed), disk)) {
                     for (TxnLog.Txn txn : TxnLog.all(log)) {
                         if (txn.zxid().compareTo(last) > 0 && txn.zxid().compareTo(committed) <= 0) {
-                            apply(znodes.get(), txn.session(), txn.type(), txn.body());
+                            TxnLog.operations(txn)
+                                    .forEach(part -> apply(znodes.get(), part.session(), part.type(), part.body()));
                             last = txn.zxid();
                         }
                     }
@@ -134,13 +134,6 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
             case OpCode.delete, OpCode.deleteContainer ->
                 znodes.remove(TxnLog.read(body, new DeleteTxn()).getPath());
             case OpCode.closeSession -> znodes.values().removeIf(znode -> znode.owner() == session);
-            case OpCode.multi -> {
-                // A failed multi is logged with the operations before the failure, none of which took effect.
-                var parts = TxnLog.read(body, new MultiTxn()).getTxns();
-                if (parts.stream().noneMatch(part -> part.getType() == OpCode.error)) {
-                    parts.forEach(part -> apply(znodes, session, part.getType(), part.getData()));
-                }
-            }
             default -> {}
         }
     }

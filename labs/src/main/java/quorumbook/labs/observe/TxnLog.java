@@ -99,20 +99,20 @@ final class TxnLog {
         return Optional.of(new TreeChange(txn.zxid(), path, kind, 0));
     }
 
-    /** With each multi replaced by its operations. A multi that failed is logged too, but changed nothing. */
     private static Stream<Txn> operations(byte[] file) {
-        return all(file).stream().flatMap(txn -> {
-            if (txn.type() != ZooDefs.OpCode.multi) {
-                return Stream.of(txn);
-            }
-            List<Txn> parts = read(txn.body(), new MultiTxn()).getTxns().stream()
-                    .map(part ->
-                            new Txn(txn.session(), txn.request(), txn.zxid(), txn.at(), part.getType(), part.getData()))
-                    .toList();
-            return parts.stream().anyMatch(part -> part.type() == ZooDefs.OpCode.error)
-                    ? Stream.empty()
-                    : parts.stream();
-        });
+        return all(file).stream().flatMap(txn -> operations(txn).stream());
+    }
+
+    /** The operations of a multi, or else the transaction itself. A multi that failed is logged too, but changed nothing. */
+    static List<Txn> operations(Txn txn) {
+        if (txn.type() != ZooDefs.OpCode.multi) {
+            return List.of(txn);
+        }
+        List<Txn> parts = read(txn.body(), new MultiTxn()).getTxns().stream()
+                .map(part ->
+                        new Txn(txn.session(), txn.request(), txn.zxid(), txn.at(), part.getType(), part.getData()))
+                .toList();
+        return parts.stream().anyMatch(part -> part.type() == ZooDefs.OpCode.error) ? List.of() : parts;
     }
 
     static <T extends Record> T read(byte[] bytes, T record) {
