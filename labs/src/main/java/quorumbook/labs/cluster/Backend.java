@@ -3,6 +3,7 @@ package quorumbook.labs.cluster;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -62,6 +63,16 @@ public interface Backend {
             cluster.close();
             throw e;
         }
+    }
+
+    /**
+     * Starts a Kafka node that belongs to no lab, and returns when its process runs.
+     *
+     * @param settings added to the defaults of a one-node cluster; they name at least the listeners and the voter, node 1
+     * @throws ClusterException if this runtime cannot do that
+     */
+    default StandaloneBroker launchBroker(Run run, Map<String, String> settings) {
+        throw new ClusterException("The runtime " + name() + " starts only the clusters of labs.");
     }
 
     /**

@@ -46,7 +46,12 @@ public final class ConfigWriter {
         Map<String, byte[]> data = new HashMap<>(data(node));
         data.putAll(jvm.dataFiles());
         return new NodeFiles(
-                name, text, LogConfig.name(software), LogConfig.text(software, layout), data, jvm.options(layout));
+                name,
+                text,
+                LogConfig.name(software),
+                LogConfig.text(software, layout.serverLog()),
+                data,
+                jvm.options(layout));
     }
 
     private String text(NodeSpec node, Layout layout) {

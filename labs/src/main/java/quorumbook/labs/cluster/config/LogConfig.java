@@ -29,11 +29,12 @@ final class LogConfig {
         };
     }
 
-    static String text(Software software, Layout layout) {
-        String appender = layout.serverLog().isEmpty() ? "console" : "file";
+    /** @param serverLog the file to write; empty for standard output */
+    static String text(Software software, String serverLog) {
+        String appender = serverLog.isEmpty() ? "console" : "file";
         return template(name(software))
                 .replace("@appender@", appender)
-                .replace("@file@", layout.serverLog().isEmpty() ? "unused" : layout.serverLog());
+                .replace("@file@", serverLog.isEmpty() ? "unused" : serverLog);
     }
 
     private static String template(String name) {

@@ -29,11 +29,14 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.config.Versions;
 
 /** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
 public final class ProcessBackend implements Backend {
     static final String NAME = "processes";
+    private static final String NOT_ON_WINDOWS =
+            "Kafka cannot run as a process on Windows, where a broker shuts down when a topic is deleted (KAFKA-1194). ";
     private static final String KAFKA_ON_WINDOWS =
             "For the Kafka lessons, start Docker Desktop before Quorumbook, or run Quorumbook in WSL 2.";
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
@@ -96,9 +99,7 @@ public final class ProcessBackend implements Backend {
 
     ProcessCluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
-            throw new ClusterException(
-                    "Kafka cannot run as a process on Windows, where a broker shuts down when a topic is deleted (KAFKA-1194). "
-                            + KAFKA_ON_WINDOWS);
+            throw new ClusterException(NOT_ON_WINDOWS + KAFKA_ON_WINDOWS);
         }
         progress.phase("preparing " + spec.describe());
         ClusterGround ground = workshop(run).prepare(spec, run, commands, clientPorts);
@@ -115,6 +116,21 @@ public final class ProcessBackend implements Backend {
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public StandaloneBroker launchBroker(Run run, Map<String, String> settings) {
+        if (!canRun(Software.KAFKA)) {
+            throw new ClusterException(NOT_ON_WINDOWS + "Run Quorumbook in WSL 2, or use an existing Kafka cluster.");
+        }
+        StandaloneBroker broker = workshop(run).prepareBroker(run, settings);
+        try {
+            broker.start();
+            return broker;
+        } catch (RuntimeException e) {
+            broker.close();
             throw e;
         }
     }

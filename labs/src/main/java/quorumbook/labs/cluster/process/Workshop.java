@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
@@ -13,6 +14,8 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
+import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.cluster.config.StandaloneFiles;
 
 /** What all clusters of one state folder are made with. */
 final class Workshop {
@@ -52,10 +55,8 @@ final class Workshop {
 
     /** The ground of a new cluster; if it cannot be laid, nothing of it is left. */
     ClusterGround prepare(ClusterSpec spec, Run run, Commands commands, ClientPorts clientPorts) {
-        Path clusters = run.folder().resolve(FOLDER);
         try {
-            Files.createDirectories(clusters);
-            Path folder = Files.createTempDirectory(clusters, "cluster-");
+            Path folder = newFolder(run);
             KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formats()
                     ? KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")))
                     : KRaftIdentity.none();
@@ -64,8 +65,26 @@ final class Workshop {
                     ClusterGround.prepare(spec, folder, new ConfigWriter(spec, identity), commands, pids, clientPorts);
             return laid(ground);
         } catch (IOException e) {
-            throw unwritable(clusters, e);
+            throw unwritable(run.folder(), e);
         }
+    }
+
+    /** Writes the files of a broker that belongs to no lab. */
+    BrokerProcess prepareBroker(Run run, Map<String, String> settings) {
+        try {
+            Path folder = newFolder(run);
+            KRaftIdentity identity = KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")));
+            NodeFiles files = StandaloneFiles.of(identity, settings);
+            return BrokerProcess.prepare(
+                    folder, files, commands(run).start(StandaloneFiles.NODE, files), new PidFiles(folder, run.id()));
+        } catch (IOException e) {
+            throw unwritable(run.folder(), e);
+        }
+    }
+
+    /** Only its owner can read it. */
+    private static Path newFolder(Run run) throws IOException {
+        return Files.createTempDirectory(Files.createDirectories(run.folder().resolve(FOLDER)), "cluster-");
     }
 
     private static ClusterGround laid(ClusterGround ground) throws IOException {
