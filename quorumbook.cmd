@@ -95,6 +95,7 @@ rem ---- the program
 rem a compiler for each that is judged side by side takes 20 MB
 set "HEAP=320m"
 if /i "%~1"=="grade" set "HEAP=1g"
+if /i "%~1"=="worker" set "HEAP=1g"
 rem of Ryuk: ./quorumbook says why
 if not defined TESTCONTAINERS_RYUK_CONTAINER_PRIVILEGED set "TESTCONTAINERS_RYUK_CONTAINER_PRIVILEGED=false"
 if /i "%~1"=="bench" if not defined TESTCONTAINERS_RYUK_DISABLED set "TESTCONTAINERS_RYUK_DISABLED=true"

@@ -44,6 +44,7 @@ public final class Comparison {
         contests.add(new StartUp(program, book.syllabus().first().name()));
         contests.add(new Snippets());
         contests.add(new Classroom(program.places(), book));
+        contests.add(new QueueSpeed(program, book));
         for (Backend backend : Backends.all()) {
             if (choice == RuntimeChoice.AUTO || choice.word().equals(backend.name())) {
                 contests.add(

@@ -22,6 +22,19 @@ sealed interface Goal {
         }
     }
 
+    /** Ours is this or more. */
+    record AtLeast(double limit) implements Goal {
+        @Override
+        public boolean isMet(double ours, OptionalDouble other) {
+            return ours >= limit;
+        }
+
+        @Override
+        public String words(Unit unit) {
+            return "≥ " + unit.words(limit);
+        }
+    }
+
     /** Ours is less than this, whatever others do. */
     record Below(double limit) implements Goal {
         @Override

@@ -6,7 +6,8 @@ import java.util.Locale;
 enum Unit {
     SECONDS("%.2f s"),
     MILLISECONDS("%.1f ms"),
-    MEGABYTES("%.0f MB");
+    MEGABYTES("%.0f MB"),
+    FACTOR("%.1f times");
 
     private final String format;
 

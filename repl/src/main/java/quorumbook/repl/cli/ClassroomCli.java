@@ -1,12 +1,9 @@
 package quorumbook.repl.cli;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -18,7 +15,7 @@ import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.server.ClassroomServer;
-import quorumbook.repl.classroom.server.ListenOptions;
+import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -66,7 +63,7 @@ final class ClassroomCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ListenOptions options = listenOptions();
+        ListenOptions options = ListenArguments.parse(listen, port, advertise, spec);
         Curriculum curriculum = Curriculum.of(Quorumbook.book(spec));
         Screen screen = PlainScreen.ofStandardStreams();
         try {
@@ -95,29 +92,11 @@ final class ClassroomCli implements Callable<Integer> {
         }
     }
 
-    private ListenOptions listenOptions() {
-        if (port.filter(number -> number < 0 || number > Invitation.MAX_PORT).isPresent()) {
-            throw Usage.wrong(spec, "--port takes a number from 0 to " + Invitation.MAX_PORT + ".");
-        }
-        if (advertise.filter(host -> !Invitation.isHost(host)).isPresent()) {
-            throw Usage.wrong(
-                    spec,
-                    "--advertise takes a host name or an address, without a port; write an IPv6 address in brackets.");
-        }
-        try {
-            return new ListenOptions(InetAddress.getByName(listen), port, advertise);
-        } catch (UnknownHostException e) {
-            throw Usage.wrong(
-                    spec,
-                    "--listen takes an address of this machine, or 0.0.0.0 for all, but got '" + listen
-                            + "'. The port goes in --port.");
-        }
-    }
-
     /** Plain text, because a page would wrap the lines that people copy. */
     private String instructions(ClassroomServer server, ListenOptions options) throws IOException {
-        String course =
-                Quorumbook.course(spec).map(path -> " --course " + quoted(path)).orElse("");
+        String course = Quorumbook.course(spec)
+                .map(path -> " --course " + ShellWord.of(path))
+                .orElse("");
         return """
                 Learners type:
                   /join %s NAME
@@ -127,7 +106,8 @@ final class ClassroomCli implements Callable<Integer> {
                   quorumbook grade %s%s
 
                 %sCtrl-C ends the class. The same command continues it.
-                """.formatted(server.invitation(), server.page(), quoted(server.submissions()), course, reach(options));
+                """.formatted(
+                        server.invitation(), server.page(), ShellWord.of(server.submissions()), course, reach(options));
     }
 
     private static String reach(ListenOptions options) throws IOException {
@@ -137,14 +117,6 @@ final class ClassroomCli implements Callable<Integer> {
         if (options.address().isLoopbackAddress()) {
             return "Only workbooks on this machine can join. For a network, add --listen 0.0.0.0.\n";
         }
-        List<String> addresses = options.address().isAnyLocalAddress() ? ListenOptions.networkAddresses() : List.of();
-        return addresses.size() < 2
-                ? ""
-                : "This machine has the addresses " + String.join(", ", addresses)
-                        + ".\nIf learners cannot connect, name the one of their network with --listen.\n";
-    }
-
-    private static String quoted(Path path) {
-        return path.toString().contains(" ") ? "\"" + path + "\"" : path.toString();
+        return ListenArguments.otherAddresses(options, "learners");
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,17 +27,19 @@ import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.queue.GraderVersion;
+import quorumbook.repl.grading.queue.coordinator.PendingJobs;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.AfterAnOutage;
-import quorumbook.repl.grading.run.Examiner;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Marks;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.PaperJudge;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.Spent;
@@ -68,15 +71,13 @@ import quorumbook.repl.terminal.ProgressScreen;
             "started, 130 stopped by Ctrl-C."
         })
 final class GradeCli implements Callable<Integer> {
-    /** From an empty cluster to a verdict, beside what the submission itself may take: nothing honest takes so long. */
-    private static final Duration OURS = Duration.ofMinutes(10);
-
     /** So many submissions are worth the minute of a processor that class-data archives take. */
-    private static final int MANY = 50;
+    static final int MANY = 50;
+
+    static final int STOPPED = 130;
 
     private static final int MOST_REMARKS = 20;
     private static final int UNKNOWN = 2;
-    private static final int STOPPED = 130;
 
     @Parameters(
             arity = "1..*",
@@ -139,6 +140,9 @@ final class GradeCli implements Callable<Integer> {
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
 
+    @Mixin
+    private final QueueOption queue = new QueueOption();
+
     @Override
     public Integer call() throws Exception {
         Places folders = Places.ofThisUser();
@@ -156,6 +160,7 @@ final class GradeCli implements Callable<Integer> {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
         }
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
+        Optional<QueueOption.Target> target = queue.target(screen);
         if (dryRun) {
             Optional<Matching> matching = roster.map(students -> Matching.of(students, intakes.learners()));
             screen.show(DryRun.page(intakes, matching));
@@ -179,18 +184,28 @@ final class GradeCli implements Callable<Integer> {
             remarks.addAll(store.remarks());
             warn(remarks, screen);
             program.sweep(screen);
-            sandbox.require(program, screen);
+            requireSandbox(target.isPresent(), program, screen);
             Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
             Roll roll = Roll.of(intakes.learners(), wanted, RunSeed.in(out, store, seed), book, results);
             warn(roll.shared(before), screen);
             remarks.addAll(roll.everShared(before));
             Remarks kept = Remarks.keep(out, store, remarks, before, intakes.learners());
-            Optional<Judged> all = judged(roll, program, book, store, results, screen);
+            Optional<Judged> all = judged(roll, target, program, ledger(store, book), results, screen);
             return all.isPresent()
                     ? exitCode(
                             intakes,
                             finish(all.get(), new GradeOutputs(out, store, book, written, points, group), kept, screen))
                     : STOPPED;
+        }
+    }
+
+    /** With a queue, no submission runs on this machine. */
+    private void requireSandbox(boolean hasQueue, Program program, Screen screen) {
+        if (!hasQueue) {
+            sandbox.require(program, screen);
+        } else if (sandbox.isGiven() || jobs.isPresent()) {
+            screen.show(Page.of(
+                    Span.warning("--trust, --sandbox and --jobs do not apply to workers. Each worker takes its own.")));
         }
     }
 
@@ -224,37 +239,63 @@ final class GradeCli implements Callable<Integer> {
     /** @param standstill why there are others that could not be judged, if no servers could be had any more */
     private record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
 
+    private StoreLedger ledger(Store store, Book book) {
+        return new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
+    }
+
     /** Empty if it was stopped. */
     private Optional<Judged> judged(
-            Roll roll, Program program, Book book, Store store, Results results, ProgressScreen screen)
+            Roll roll,
+            Optional<QueueOption.Target> target,
+            Program program,
+            StoreLedger ledger,
+            Results results,
+            ProgressScreen screen)
             throws IOException, InterruptedException {
-        Limits limits = Limits.usual().withWhole(Duration.ofSeconds(seconds));
-        StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), limits.whole());
-        List<AttemptResult> all = new ArrayList<>(unjudged(roll, ledger, screen));
-        if (roll.papers().size() >= MANY) {
+        List<AttemptResult> unjudged = unjudged(roll, ledger, screen);
+        Optional<Judged> judged = target.isPresent()
+                ? byWorkers(roll.papers(), target.get(), program, ledger, results, screen)
+                : here(roll.papers(), program, ledger, results, screen);
+        return judged.map(some -> new Judged(
+                Stream.concat(unjudged.stream(), some.results().stream()).toList(), some.spent(), some.standstill()));
+    }
+
+    private Optional<Judged> byWorkers(
+            List<Paper> papers,
+            QueueOption.Target target,
+            Program program,
+            StoreLedger ledger,
+            Results results,
+            ProgressScreen screen)
+            throws IOException, InterruptedException {
+        GraderVersion version = GraderVersion.of(Version.own(), ledger.book());
+        PendingJobs pending = new PendingJobs(papers, ledger, results, version, Clock.systemUTC());
+        return new QueueGrading(target, program, version, out, Quorumbook.course(spec), screen).judge(pending)
+                ? Optional.of(new Judged(pending.results(), pending.spent(), Optional.empty()))
+                : Optional.empty();
+    }
+
+    private Optional<Judged> here(
+            List<Paper> papers, Program program, StoreLedger ledger, Results results, ProgressScreen screen)
+            throws IOException, InterruptedException {
+        if (papers.size() >= MANY) {
             program.chosen().backend().warmUp(program.run());
         }
-        int papers = roll.papers().size();
-        Jobs sideBySide = jobs.map(asked -> Jobs.asked(asked, papers)).orElseGet(() -> Jobs.usual(papers));
+        Limits limits = Limits.usual().withWhole(ledger.timeLimit());
+        Jobs sideBySide =
+                jobs.map(asked -> Jobs.asked(asked, papers.size())).orElseGet(() -> Jobs.usual(papers.size()));
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> examiner(program, book, limits, sideBySide.haveSpares()),
-                limits.whole().plus(OURS),
+                () -> sandbox.examiner(program, ledger.book(), limits, sideBySide),
+                PaperJudge.timeoutFor(limits.whole()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading, screen), "quorumbook-stopping"));
-        all.addAll(grading.grade(roll.papers(), sideBySide.all(), WorkList.Shapes.of(book, sideBySide)));
+        List<AttemptResult> all =
+                grading.grade(papers, sideBySide.all(), WorkList.Shapes.of(ledger.book(), sideBySide));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.spent(), grading.standstill()));
-    }
-
-    private AfterAnOutage examiner(Program program, Book book, Limits limits, boolean withSpares) {
-        Examiner examiner = Examiner.at(program.station(), book, sandbox.languages(program), limits);
-        if (withSpares) {
-            examiner.lookAhead();
-        }
-        return new AfterAnOutage(examiner, program::isServed);
     }
 
     /** Of a large class that hands in one exercise of all, these are thousands: a minute or two on a slow disk. */
@@ -272,9 +313,7 @@ final class GradeCli implements Callable<Integer> {
 
     private void stop(Grading grading, ProgressScreen screen) {
         if (grading.stop()) {
-            screen.idle();
-            screen.show(Page.of(Span.warning(
-                    "Stopped. What is judged is kept in " + out + "; type the same command to go on from there.")));
+            GradeProgress.stopped(screen, out);
         }
     }
 

@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -38,6 +39,12 @@ final class GradeProgress implements Grading.Watcher {
         if (result.verdict() == Outcome.UNKNOWN) {
             screen.happened(Page.of(Span.warning("unknown: "), Span.plain(Summary.words(result))));
         }
+    }
+
+    static void stopped(ProgressScreen screen, Path out) {
+        screen.idle();
+        screen.show(Page.of(Span.warning(
+                "Stopped. What is judged is kept in " + out + "; type the same command to go on from there.")));
     }
 
     /** Short enough for 80 columns to show who is being judged, too. That some were judged before, the bar tells. */

@@ -29,6 +29,7 @@ import quorumbook.repl.terminal.PlainScreen;
         subcommands = {
             CheckCli.class,
             GradeCli.class,
+            WorkerCli.class,
             ClassroomCli.class,
             ReplayCli.class,
             ExportCli.class,

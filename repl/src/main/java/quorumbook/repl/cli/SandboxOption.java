@@ -8,17 +8,24 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Languages;
 import quorumbook.repl.desk.Program;
 import quorumbook.repl.desk.Station;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.AfterAnOutage;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /** {@code --sandbox} and {@code --trust}: in what a learner's code is locked. */
 final class SandboxOption {
-    private static final String CONTAINER = "container";
-    private static final String NONE = "none";
+    private static final String CONTAINER = Engine.CONTAINER;
+    private static final String NONE = Engine.NO_SANDBOX;
     private static final String GIVEN_UP =
             "their code can do here whatever you can, such as read your files, use the network, and reach the servers of"
                     + " others who are graded.";
@@ -81,6 +88,19 @@ final class SandboxOption {
         return isContainer()
                 ? (station, screen) -> Languages.sandboxed(program, screen)
                 : (station, screen) -> Languages.of(program, station, screen);
+    }
+
+    /** An examiner with servers of its own, for one of these jobs. */
+    Examining examiner(Program program, Book book, Limits limits, Jobs jobs) {
+        Examiner examiner = Examiner.at(program.station(), book, languages(program), limits);
+        if (jobs.haveSpares()) {
+            examiner.lookAhead();
+        }
+        return new AfterAnOutage(examiner, program::isServed);
+    }
+
+    boolean isGiven() {
+        return trusts || word.isPresent();
     }
 
     /** For completion. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.Availability;
@@ -14,6 +15,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.repl.engine.Compilers;
 import quorumbook.repl.engine.WarmPool;
 import quorumbook.repl.page.Screen;
@@ -38,6 +40,7 @@ public final class Program implements AutoCloseable {
     private boolean swept;
     // Guarded by this.
     private final List<Station> stations = new ArrayList<>();
+    private final List<StandaloneBroker> brokers = new ArrayList<>();
     private volatile boolean closed;
 
     private Program(Places places, RuntimeChoice choice, Run run) {
@@ -140,6 +143,17 @@ public final class Program implements AutoCloseable {
         return station(onStandardPorts.get());
     }
 
+    /** Starts a Kafka node that belongs to no lab, always as a process. It ends when it is closed, or with this. */
+    public synchronized StandaloneBroker broker(Map<String, String> settings) {
+        if (closed) {
+            throw new ClusterException(CLOSING);
+        }
+        StandaloneBroker broker =
+                Backends.choose(RuntimeChoice.PROCESSES).backend().launchBroker(run, settings);
+        brokers.add(broker);
+        return broker;
+    }
+
     private Station station(Backend backend) {
         if (closed) {
             throw new ClusterException(CLOSING);
@@ -206,6 +220,7 @@ public final class Program implements AutoCloseable {
         compilers.ifPresent(Compilers::close);
         // Nobody begins another once closed is set.
         stations.forEach(Station::close);
+        brokers.forEach(StandaloneBroker::close);
         clusters.ifPresent(Clusters::end);
         run.close();
         remove(run.folder());

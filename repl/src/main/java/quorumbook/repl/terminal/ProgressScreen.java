@@ -1,9 +1,12 @@
 package quorumbook.repl.terminal;
 
 import java.io.PrintStream;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.jline.terminal.spi.SystemStream;
 import org.jline.terminal.spi.TerminalProvider;
 import org.jline.utils.AttributedString;
@@ -12,17 +15,19 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.terminal.look.Look;
 
 /**
- * A screen for long work at which nobody types: pages flow, and below them one line says how far it is, which is written
+ * A screen for long work at which nobody types: pages flow, and below them one or more lines say how far it is, which are written
  * over where that can be done. Ctrl-C ends the program, as anywhere. Guarded by itself.
  */
 public final class ProgressScreen implements Screen {
+    private static final String UP = "\u001b[A";
     private static final String ERASE = "\r\u001b[K";
 
     private final PlainScreen pages;
     private final PrintStream err;
     private final Look look;
     private final IntSupplier columns;
-    private String line = "";
+    private List<String> lines = List.of();
+    private int painted;
 
     ProgressScreen(Look look, PrintStream out, PrintStream err, IntSupplier columns) {
         this.pages = new PlainScreen(look, out, err);
@@ -75,29 +80,37 @@ public final class ProgressScreen implements Screen {
             pages.busy(phase);
             return;
         }
-        line = look.words(phase);
+        lines = look.words(phase).lines().toList();
         paint();
     }
 
     @Override
     public synchronized void idle() {
         erase();
-        line = "";
+        lines = List.of();
         pages.idle();
     }
 
     private void paint() {
-        if (!line.isEmpty()) {
-            err.print(ERASE + new AttributedString(line).columnSubSequence(0, Math.max(1, columns.getAsInt() - 1)));
-            err.flush();
-        }
+        int width = Math.max(1, columns.getAsInt() - 1);
+        // One write, so that the block does not flicker.
+        err.print(erasing()
+                + lines.stream()
+                        .map(line -> ERASE + new AttributedString(line).columnSubSequence(0, width))
+                        .collect(Collectors.joining("\n")));
+        err.flush();
+        painted = lines.size();
     }
 
     private void erase() {
-        if (!line.isEmpty()) {
-            err.print(ERASE);
-            err.flush();
-        }
+        err.print(erasing());
+        err.flush();
+        painted = 0;
+    }
+
+    /** Clears what is painted, and leaves the cursor where that began. */
+    private String erasing() {
+        return String.join(UP, Collections.nCopies(painted, ERASE));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import quorumbook.repl.file.PrivateFiles;
 public final class ServerIdentity {
     private static final String ALIAS = "server";
     private static final String PASSWORD_VARIABLE = "QUORUMBOOK_KEYSTORE_PASSWORD";
+    private static final int PEM_LINE = 64;
     private static final int KEYTOOL_SECONDS = 120;
 
     private final SSLContext context;
@@ -90,6 +92,17 @@ public final class ServerIdentity {
 
     public SSLContext serverContext() {
         return context;
+    }
+
+    /** The certificate in PEM format, for clients that take a trust store instead of a pin. */
+    public String certificatePem() {
+        try {
+            return "-----BEGIN CERTIFICATE-----\n"
+                    + Base64.getMimeEncoder(PEM_LINE, new byte[] {'\n'}).encodeToString(certificate.getEncoded())
+                    + "\n-----END CERTIFICATE-----";
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a certificate that was read from a file has an encoding", e);
+        }
     }
 
     /** @param bytes from {@link Pin#MIN_BYTES} to 32 */

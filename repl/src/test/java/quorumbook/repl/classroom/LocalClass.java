@@ -17,9 +17,9 @@ import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.server.ClassroomServer;
-import quorumbook.repl.classroom.server.ListenOptions;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.ListenOptions;
 
 /** The teacher's two servers in the test's JVM, on loopback. */
 public final class LocalClass implements AutoCloseable {

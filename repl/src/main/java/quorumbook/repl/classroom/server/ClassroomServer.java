@@ -22,6 +22,7 @@ import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.http.PageGuard;
 import quorumbook.repl.http.PageUpdates;
 import quorumbook.repl.http.WebServer;
+import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.tls.ServerIdentity;
 
 /** A running class. The page has a server of its own, so nothing on the learners' port can lead to it. */

@@ -74,6 +74,13 @@ public record AttemptResult(
                 declared, checks, output, again);
     }
 
+    /** The same with another {@code gradedAt}. */
+    public AttemptResult at(Instant time) {
+        return new AttemptResult(
+                learner, exercise, title, attempt, seed, submitted, time, took, engine, trouble, blame, limits,
+                declared, checks, output, again);
+    }
+
     /** Whose fault it is that an exercise was not passed. */
     public enum Blame {
         NOBODY,

@@ -25,6 +25,12 @@ public record Engine(
         String java,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> course) {
 
+    /** A value of {@link #sandbox}. */
+    public static final String CONTAINER = "container";
+
+    /** A value of {@link #sandbox}. */
+    public static final String NO_SANDBOX = "none";
+
     /** For the built-in course. */
     public Engine(
             String version,

@@ -1,11 +1,11 @@
 package quorumbook.repl.grading.run;
 
 /** Whether this JVM is being ended, by Ctrl-C for example: then servers end under whoever is being judged. */
-final class Ending {
+public final class Ending {
     private Ending() {}
 
     /** True before the first shutdown hook runs. */
-    static boolean hasBegun() {
+    public static boolean hasBegun() {
         Thread nobody = new Thread(() -> {}, "quorumbook-nobody");
         try {
             Runtime.getRuntime().addShutdownHook(nobody);

@@ -164,11 +164,11 @@ public final class Grading {
 
     private void work(int worker, WorkList list) {
         try (Keeper keeper = new Keeper();
-                Seat seat = new Seat(hiring, patience)) {
+                PaperJudge judge = new PaperJudge(results, hiring, patience, this::isStopped)) {
             Optional<Paper> paper = list.next(worker);
             while (paper.isPresent() && !isStopped() && standstill().isEmpty()) {
                 begin(worker, paper.get());
-                Optional<String> without = judge(seat, keeper, paper.get());
+                Optional<String> without = judge(judge, keeper, paper.get());
                 count(without);
                 if (without.isPresent()) {
                     // Others may still be served.
@@ -205,11 +205,9 @@ public final class Grading {
     }
 
     /** Tells why there were no servers to judge it on, if there were none. */
-    private Optional<String> judge(Seat seat, Keeper keeper, Paper paper) throws InterruptedException {
-        Tried first = attempt(seat, paper, Seat.Ground.PROVED_CLEAN);
-        Tried tried = first.isWhole()
-                ? first
-                : attempt(seat, paper, Seat.Ground.FRESH).after(first);
+    private Optional<String> judge(PaperJudge judge, Keeper keeper, Paper paper) throws InterruptedException {
+        Tried tried = judge.judge(paper);
+        spend(tried.spent());
         keeper.keep(() -> keep(paper, tried));
         return tried.withoutServers();
     }
@@ -241,28 +239,10 @@ public final class Grading {
             ledger.keep(paper, tried);
             return tried.result();
         } catch (RuntimeException | Error e) {
-            String why = "It was judged, and what was seen could not be written down (" + e + ").";
-            AttemptResult unknown = results.troubled(paper, why, tried.result().again());
-            ledger.keep(paper, Tried.troubled(unknown, e));
-            return unknown;
+            Tried unknown = results.unwritable(paper, tried, e);
+            ledger.keep(paper, unknown);
+            return unknown.result();
         }
-    }
-
-    private Tried attempt(Seat seat, Paper paper, Seat.Ground ground) throws InterruptedException {
-        boolean again = ground == Seat.Ground.FRESH;
-        Tried tried;
-        try {
-            Examined examined = seat.examine(paper, ground);
-            spend(examined.spent());
-            tried = Tried.judged(results.judged(paper, examined, again), examined);
-        } catch (Seat.Breakdown e) {
-            tried = Tried.troubled(results.troubled(paper, String.valueOf(e.getMessage()), again), e.getCause());
-        }
-        if (isStopped() || Ending.hasBegun()) {
-            // Servers that were ended with us have a say in it.
-            throw new InterruptedException("stopped while " + paper.learner() + " was being judged");
-        }
-        return tried;
     }
 
     private synchronized void spend(Spent more) {

@@ -56,9 +56,15 @@ public final class Results {
     }
 
     /** Nothing could be judged through a fault of ours. */
-    AttemptResult troubled(Paper paper, String sentence, boolean again) {
+    public AttemptResult troubled(Paper paper, String sentence, boolean again) {
         return result(
                 paper, Optional.of(sentence), Blame.INFRASTRUCTURE, List.of(), List.of(), "", Duration.ZERO, again);
+    }
+
+    /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
+    public Tried unwritable(Paper paper, Tried tried, Throwable failure) {
+        String why = "It was judged, and what was seen could not be written down (" + failure + ").";
+        return Tried.troubled(troubled(paper, why, tried.result().again()), failure);
     }
 
     /** There is no text to judge: nothing was handed in, or what was is not to be taken, or cannot be read here. */

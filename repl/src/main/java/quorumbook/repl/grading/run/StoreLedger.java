@@ -2,15 +2,14 @@ package quorumbook.repl.grading.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import quorumbook.labs.history.History;
+import java.util.stream.Stream;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.store.Evidence;
-import quorumbook.repl.grading.store.OtherTry;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.Task;
 
@@ -40,25 +39,29 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
                 .filter(result -> result.trouble().isEmpty() || result.blame() != Blame.INFRASTRUCTURE);
     }
 
+    /** For a run whose workers each choose their own sandbox. */
+    public Optional<AttemptResult> finishedInAnySandbox(Paper paper) {
+        return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
+                .flatMap(each -> new StoreLedger(store, book, each, timeLimit).finished(paper).stream())
+                .findFirst();
+    }
+
     @Override
     public void keep(Paper paper, Tried tried) throws IOException {
+        keep(paper, Findings.of(tried));
+    }
+
+    /** The same for a paper that was judged in another process. */
+    public void keep(Paper paper, Findings findings) throws IOException {
         store.keep(
-                tried.result(),
+                findings.result(),
                 new Evidence(
                         shape(paper),
                         Optional.of(paper.text()),
                         Optional.of(timeLimit),
-                        history(tried),
-                        serverLogs(tried),
-                        tried.other().map(other -> new OtherTry(other.result(), history(other), serverLogs(other)))));
-    }
-
-    private static Optional<History> history(Tried tried) {
-        return tried.seen().map(seen -> seen.report().history());
-    }
-
-    private static Map<String, String> serverLogs(Tried tried) {
-        return tried.seen().map(Examined::serverLogs).orElse(Map.of());
+                        findings.history(),
+                        findings.serverLogs(),
+                        findings.other()));
     }
 
     /**

@@ -47,6 +47,13 @@ public record Tried(
         return knowsLess ? first.beside(this) : beside(first);
     }
 
+    /** The time of both tries. */
+    public Spent spent() {
+        return seen.map(Examined::spent)
+                .orElseGet(Spent::nothing)
+                .and(other.map(Tried::spent).orElseGet(Spent::nothing));
+    }
+
     private Tried beside(Tried another) {
         return new Tried(result, seen, withoutServers, Optional.of(another));
     }

@@ -1,19 +1,14 @@
 package quorumbook.repl.grading.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.labs.cell.Cells;
-import quorumbook.labs.cluster.ClusterException;
-import quorumbook.repl.Required;
 
 /** The program as a teacher starts it for strangers, who are graded side by side. */
 @Tag("smoke")
@@ -26,14 +21,7 @@ class GradeInSandboxIT {
 
     @BeforeAll
     static void needSandbox() {
-        try {
-            Cells.need();
-        } catch (ClusterException e) {
-            if (Required.is("containers")) {
-                fail("containers are required", e);
-            }
-            Assumptions.abort("SKIPPED, the sandbox: " + e.getMessage());
-        }
+        GradeProcess.assumeSandbox();
     }
 
     @Test

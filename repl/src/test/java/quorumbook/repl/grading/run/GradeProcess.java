@@ -1,5 +1,7 @@
 package quorumbook.repl.grading.run;
 
+import static org.assertj.core.api.Assertions.fail;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,9 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import quorumbook.labs.cell.Cells;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.repl.Required;
 
 /** The program as somebody starts it to grade, in a process of its own, with a state folder of its own. */
-final class GradeProcess {
+public final class GradeProcess {
     private static final int PATIENCE_MINUTES = 10;
 
     private final Path state;
@@ -22,7 +28,7 @@ final class GradeProcess {
         this.process = process;
     }
 
-    static GradeProcess start(Path folder, String... arguments) throws IOException {
+    public static GradeProcess start(Path folder, String... arguments) throws IOException {
         return startAt(home(), folder, arguments);
     }
 
@@ -46,17 +52,29 @@ final class GradeProcess {
         return new GradeProcess(state, log, builder.start());
     }
 
-    static Path home() {
+    /** Skips the test where there is no sandbox, unless containers are required. */
+    public static void assumeSandbox() {
+        try {
+            Cells.need();
+        } catch (ClusterException e) {
+            if (Required.is("containers")) {
+                fail("containers are required", e);
+            }
+            Assumptions.abort("SKIPPED, the sandbox: " + e.getMessage());
+        }
+    }
+
+    public static Path home() {
         return Path.of(System.getProperty("quorumbook.home", ".."))
                 .toAbsolutePath()
                 .normalize();
     }
 
-    Process process() {
+    public Process process() {
         return process;
     }
 
-    int exitCode() throws InterruptedException, IOException {
+    public int exitCode() throws InterruptedException, IOException {
         if (!process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
             process.destroyForcibly();
             throw new IllegalStateException("not over after " + PATIENCE_MINUTES + " minutes:\n" + said());
@@ -65,12 +83,12 @@ final class GradeProcess {
     }
 
     /** What it has written to both of its streams, each wrapped paragraph on one line. */
-    String said() throws IOException {
+    public String said() throws IOException {
         return Files.readString(log).replaceAll("\\s+", " ");
     }
 
     /** The ids of all runs that have begun in this state folder and were not cleaned away. */
-    List<String> runs() throws IOException {
+    public List<String> runs() throws IOException {
         Path runs = state.resolve("runs");
         if (!Files.isDirectory(runs)) {
             return List.of();
@@ -81,7 +99,7 @@ final class GradeProcess {
     }
 
     /** The servers of those runs that live. */
-    static List<ProcessHandle> servers(List<String> runs) {
+    public static List<ProcessHandle> servers(List<String> runs) {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info()
                         .commandLine()

@@ -1,4 +1,4 @@
-package quorumbook.repl.classroom.server;
+package quorumbook.repl.net;
 
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -13,29 +13,29 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where the learners' endpoint listens.
+ * Where a server for other machines listens.
  *
- * @param port 0 for any free one; without it, the port of the last start, or else the default
- * @param advertise the host that the invitation names, if it is not the address
+ * @param port 0 for any free one; without it, the server's own default
+ * @param advertise the host that clients are told, if it is not the address
  */
 public record ListenOptions(InetAddress address, Optional<Integer> port, Optional<String> advertise) {
     /** Bridges of containers and virtual machines, and VPNs, which a classroom's network seldom reaches. */
     private static final Pattern VIRTUAL =
             Pattern.compile("(docker|br-|bridge|veth|virbr|vmnet|vbox|u?tun|wg|tailscale).*");
 
-    /** The host for the invitation; {@code previous} stays if it is still one of the addresses that are listened on. */
-    String host(Optional<String> previous) throws IOException {
+    /** The host that clients are told; {@code previous} stays if it is still one of the addresses that are listened on. */
+    public String host(Optional<String> previous) throws IOException {
         if (advertise.isPresent()) {
             return advertise.get();
         }
-        return address.isAnyLocalAddress() ? choose(networkAddresses(), previous) : literal(address);
+        return address.isAnyLocalAddress() ? choose(networkAddresses(), previous) : literal();
     }
 
     static String choose(List<String> addresses, Optional<String> previous) throws IOException {
         return previous.filter(addresses::contains)
                 .or(() -> addresses.stream().findFirst())
                 .orElseThrow(() -> new IOException("this machine has no IPv4 address on a network. Connect it, or name"
-                        + " the address for the invitation with --advertise"));
+                        + " its address with --advertise"));
     }
 
     /** This machine's IPv4 addresses beyond loopback, the likeliest first. */
@@ -55,8 +55,8 @@ public record ListenOptions(InetAddress address, Optional<Integer> port, Optiona
         return addresses;
     }
 
-    /** The scope of an IPv6 address names an interface of this machine, and means nothing on another. */
-    private static String literal(InetAddress address) {
+    /** The address as in a URL. The scope of an IPv6 address names an interface of this machine, and is left out. */
+    public String literal() {
         return address instanceof Inet6Address
                 ? "[" + address.getHostAddress().replaceFirst("%.*", "") + "]"
                 : address.getHostAddress();

@@ -1,0 +1,49 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.net.ListenOptions;
+
+/** {@code --listen}, {@code --port} and {@code --advertise}, which the classroom and the embedded broker both take. */
+final class ListenArguments {
+    static final String LOOPBACK = "127.0.0.1";
+
+    private ListenArguments() {}
+
+    /** @throws picocli.CommandLine.ParameterException if one of them is invalid */
+    static ListenOptions parse(String listen, Optional<Integer> port, Optional<String> advertise, CommandSpec spec) {
+        if (port.filter(number -> number < 0 || number > Invitation.MAX_PORT).isPresent()) {
+            throw Usage.wrong(spec, "--port takes a number from 0 to " + Invitation.MAX_PORT + ".");
+        }
+        if (advertise.filter(host -> !Invitation.isHost(host)).isPresent()) {
+            throw Usage.wrong(
+                    spec,
+                    "--advertise takes a host name or an address, without a port; write an IPv6 address in brackets.");
+        }
+        try {
+            return new ListenOptions(InetAddress.getByName(listen), port, advertise);
+        } catch (UnknownHostException e) {
+            throw Usage.wrong(
+                    spec,
+                    "--listen takes an address of this machine, or 0.0.0.0 for all, but got '" + listen
+                            + "'. The port goes in --port.");
+        }
+    }
+
+    /** Whole lines of advice if the printed address was one of several; otherwise empty. */
+    static String otherAddresses(ListenOptions options, String clients) throws IOException {
+        List<String> addresses =
+                options.advertise().isEmpty() && options.address().isAnyLocalAddress()
+                        ? ListenOptions.networkAddresses()
+                        : List.of();
+        return addresses.size() < 2
+                ? ""
+                : "This machine has the addresses " + String.join(", ", addresses) + ".\nIf " + clients
+                        + " cannot connect, name the one of their network with --listen.\n";
+    }
+}

@@ -1,0 +1,34 @@
+package quorumbook.repl.cli;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Lets Ctrl-C or SIGTERM ask some work to stop, and gives it a moment to clean up before the JVM ends. */
+final class OnSignal implements AutoCloseable {
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final CountDownLatch finished = new CountDownLatch(1);
+
+    /** @param stop is not run if this was closed before the signal */
+    OnSignal(Runnable stop) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(stop), "quorumbook-stopping"));
+    }
+
+    private void stopAndWait(Runnable stop) {
+        if (finished.getCount() == 0) {
+            return;
+        }
+        stop.run();
+        try {
+            boolean unused = finished.await(GRACE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        finished.countDown();
+    }
+}

@@ -1,0 +1,116 @@
+package quorumbook.repl.cli;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.queue.coordinator.CoordinatorListener;
+import quorumbook.repl.grading.queue.coordinator.WorkerTable;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.terminal.ProgressScreen;
+
+/** Shows how a distributed run goes: a block that is repainted where somebody watches, else some lines now and then. */
+final class QueueProgress implements CoordinatorListener {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    /** The block must fit a terminal of 24 rows. */
+    private static final int MOST_ROWS = 16;
+
+    private static final int PER_ROW = 3;
+
+    private final ProgressScreen screen;
+    private final GradeProgress verdicts;
+    private final Runnable onTick;
+    private long shownAt = System.nanoTime() - INTERVAL.toNanos();
+
+    /** @param onTick runs before each update */
+    QueueProgress(ProgressScreen screen, Runnable onTick) {
+        this.screen = screen;
+        this.verdicts = new GradeProgress(screen);
+        this.onTick = onTick;
+    }
+
+    @Override
+    public void progress(Course course, List<WorkerTable.Row> workers) {
+        onTick.run();
+        if (screen.isRepainted() || System.nanoTime() - shownAt >= INTERVAL.toNanos()) {
+            shownAt = System.nanoTime();
+            screen.busy(String.join("\n", lines(course, workers)));
+        }
+    }
+
+    /** The workers, then the total. */
+    static List<String> lines(Course course, List<WorkerTable.Row> workers) {
+        List<WorkerTable.Row> present =
+                workers.stream().filter(WorkerTable.Row::present).toList();
+        List<String> lines = new ArrayList<>(present.size() <= MOST_ROWS ? detailed(present) : compact(present));
+        String count = present.size() + (present.size() == 1 ? " worker" : " workers");
+        lines.add(GradeProgress.line(course) + (present.isEmpty() ? "waiting for workers" : count));
+        return lines;
+    }
+
+    private static List<String> detailed(List<WorkerTable.Row> workers) {
+        int width = workers.stream()
+                .mapToInt(worker -> worker.name().length())
+                .max()
+                .orElse(1);
+        return workers.stream()
+                .map(worker -> String.format(
+                                Locale.ROOT,
+                                "  %-" + width + "s %5d judged  %s",
+                                worker.name(),
+                                worker.judged(),
+                                String.join(", ", worker.jobs()))
+                        .stripTrailing())
+                .toList();
+    }
+
+    private static List<String> compact(List<WorkerTable.Row> workers) {
+        List<String> lines = new ArrayList<>();
+        int shown = Math.min(workers.size(), MOST_ROWS * PER_ROW);
+        for (int first = 0; first < shown; first += PER_ROW) {
+            lines.add(workers.subList(first, Math.min(shown, first + PER_ROW)).stream()
+                    .map(worker -> String.format(Locale.ROOT, "  %-18s %5d", worker.name(), worker.judged()))
+                    .collect(Collectors.joining()));
+        }
+        if (shown < workers.size()) {
+            lines.add("  and " + (workers.size() - shown) + " more");
+        }
+        return lines;
+    }
+
+    /** For the end of the run: who judged how much, and who did so without a sandbox. */
+    static Page summary(List<WorkerTable.Row> workers) {
+        List<List<Span>> rows = workers.stream()
+                .map(worker -> List.of(
+                        Span.plain(worker.name()),
+                        Span.plain(Integer.toString(worker.judged())),
+                        worker.withoutSandbox() == 0
+                                ? Span.faint("0")
+                                : Span.warning(Integer.toString(worker.withoutSandbox()))))
+                .toList();
+        return Page.writing()
+                .table(List.of("worker", "judged", "without a sandbox"), rows)
+                .gap()
+                .done();
+    }
+
+    @Override
+    public void recorded(AttemptResult result) {
+        verdicts.judged(result);
+    }
+
+    @Override
+    public void info(String sentence) {
+        screen.show(Page.of(Span.faint(sentence)));
+    }
+
+    @Override
+    public void warn(String sentence) {
+        screen.show(Page.of(Span.warning(sentence)));
+    }
+}

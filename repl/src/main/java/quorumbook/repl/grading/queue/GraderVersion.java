@@ -1,0 +1,47 @@
+package quorumbook.repl.grading.queue;
+
+import java.util.Optional;
+import quorumbook.labs.cluster.config.Versions;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.file.Sha256;
+
+/**
+ * What a worker and a coordinator must have in common to come to the same verdicts. Both parts fit into a topic's name.
+ *
+ * @param program the version of Quorumbook
+ * @param course a digest of the exercises, their checks, the servers' versions, and the sources of a {@code --course}
+ */
+public record GraderVersion(String program, String course) {
+    static final int DIGEST_LENGTH = 12;
+
+    public static GraderVersion of(String program, Book book) {
+        StringBuilder course = new StringBuilder(Versions.built() + "\n"
+                + book.course().map(CourseFolder::digest).orElse("") + "\n");
+        for (LessonId id : book.syllabus().lessons()) {
+            book.lab(id)
+                    .ifPresent(lab -> course.append(id)
+                            .append(lab.checks().stream()
+                                    .map(check -> check.id() + ": " + check.claim())
+                                    .toList())
+                            .append('\n'));
+        }
+        return new GraderVersion(
+                program.replaceAll("[^A-Za-z0-9.-]", ""),
+                Sha256.of(course.toString()).substring(0, DIGEST_LENGTH));
+    }
+
+    /** Why a worker with this version takes no jobs of a run with that one; empty if it takes them. */
+    public Optional<String> refusal(GraderVersion run) {
+        if (!program.equals(run.program)) {
+            return Optional.of("the worker has Quorumbook %s, and the run has %s. Install the same version on both."
+                    .formatted(program, run.program));
+        }
+        return course.equals(run.course)
+                ? Optional.empty()
+                : Optional.of(
+                        "the worker's course has the digest %s, and the run's has %s. Use the same installation and --course on both."
+                                .formatted(course, run.course));
+    }
+}

@@ -1,0 +1,49 @@
+package quorumbook.repl.grading.queue;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.run.Paper;
+
+/**
+ * One submission to be judged. It says nothing about the sandbox, which is each worker's own choice.
+ *
+ * @param id the same for the same work, so that a result counts whichever start of the coordinator published the job
+ * @param limit how long the submission may run
+ */
+public record Job(String id, String learner, String exercise, String text, long seed, Duration limit) {
+    public static Job of(Paper paper, Duration limit, GraderVersion version) {
+        String exercise = paper.exercise().toString();
+        String id = Sha256.of(String.join(
+                "\n",
+                paper.learner(),
+                exercise,
+                paper.sha256(),
+                Long.toString(paper.seed()),
+                limit.toString(),
+                version.program(),
+                version.course()));
+        return new Job(id, paper.learner(), exercise, paper.text(), paper.seed(), limit);
+    }
+
+    /** @throws IOException if it is not a job */
+    public static Job decode(byte[] bytes) throws IOException {
+        return MessageCodec.decode(bytes, Job.class);
+    }
+
+    /** A submission of the largest size fits into one record. */
+    public ProducerRecord<String, byte[]> toRecord(RunTopics run) {
+        return new ProducerRecord<>(run.jobs().topic(), id, MessageCodec.encode(this));
+    }
+
+    public Paper paper() {
+        return Paper.of(learner, LessonId.of(exercise), text, seed);
+    }
+
+    /** For progress lines, such as {@code ana tree}. */
+    public String label() {
+        return learner + " " + LessonId.of(exercise).name();
+    }
+}

@@ -1,0 +1,141 @@
+package quorumbook.repl.grading.queue.coordinator;
+
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import org.apache.kafka.common.KafkaException;
+import quorumbook.repl.grading.queue.GraderVersion;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.queue.QueueAdmin;
+import quorumbook.repl.grading.queue.QueueConnection;
+import quorumbook.repl.grading.queue.QueueException;
+import quorumbook.repl.grading.queue.RunTopics;
+
+/** Has the pending jobs judged by the workers of a queue. Only the receipts are state: the topics may be lost at any time. */
+public final class Coordinator {
+    private final Parts parts;
+    private final GraderVersion version;
+    private final String folder;
+
+    /** What the coordinator and its rounds share. */
+    record Parts(
+            QueueConnection connection,
+            PendingJobs pending,
+            WorkerTable workers,
+            CoordinatorListener listener,
+            Outage outage,
+            CountDownLatch stopping) {
+        boolean goesOn() {
+            return !pending.isEmpty() && stopping.getCount() > 0;
+        }
+
+        List<WorkerTable.Row> rows() {
+            return workers.rows(id -> pending.job(id).map(Job::label));
+        }
+
+        void tick() {
+            workers.tick();
+            listener.progress(pending.course(workers.staffed()), rows());
+        }
+    }
+
+    /** @param folder see {@link RunTopics#folderId} */
+    public Coordinator(
+            QueueConnection connection,
+            PendingJobs pending,
+            GraderVersion version,
+            String folder,
+            CoordinatorListener listener) {
+        CountDownLatch stopping = new CountDownLatch(1);
+        parts = new Parts(
+                connection,
+                pending,
+                new WorkerTable(listener, InstantSource.system()),
+                listener,
+                new Outage(connection.bootstrap(), listener, stopping),
+                stopping);
+        this.version = version;
+        this.folder = folder;
+    }
+
+    /**
+     * Returns when no job is pending, or after {@link #stop}. It waits for workers, and for a broker that goes away.
+     *
+     * @throws QueueException if the queue cannot be reached at the start, or refuses a request
+     * @throws IOException if a receipt cannot be written
+     */
+    public void run() throws IOException, InterruptedException {
+        requireQueue();
+        while (parts.goesOn()) {
+            try (QueueAdmin admin = new QueueAdmin(parts.connection())) {
+                takeOverEarlierTopics(admin);
+                if (parts.goesOn()) {
+                    new Round(parts, admin, new RunTopics(version, folder, System.currentTimeMillis())).run();
+                }
+            } catch (KafkaException e) {
+                parts.outage().began(e);
+                parts.tick();
+            }
+        }
+        // Not after a failure: the next start can then use the results that have no receipt yet.
+        endRun();
+    }
+
+    /** May be called from any thread. */
+    public void stop() {
+        parts.stopping().countDown();
+    }
+
+    /** All that were heard from, by name. */
+    public List<WorkerTable.Row> workers() {
+        return parts.rows();
+    }
+
+    private void requireQueue() throws InterruptedException {
+        QueueConnection connection = parts.connection();
+        try (QueueAdmin admin = new QueueAdmin(connection)) {
+            admin.requireShareGroups();
+        } catch (KafkaException e) {
+            QueueException.throwIfPermanent(e, connection.bootstrap());
+            throw new QueueException(
+                    connection.unreachable() + " Check the address, then type the same command again.", e);
+        }
+    }
+
+    /** Workers go on while their coordinator is dead, so its topics may hold hours of results. */
+    private void takeOverEarlierTopics(QueueAdmin admin) throws IOException, InterruptedException {
+        for (RunTopics run : ours(admin.runsWithResults())) {
+            try (ResultReader reader = new ResultReader(
+                    parts.connection(), run, new Inbox(parts.pending(), parts.workers(), parts.listener(), false))) {
+                reader.catchUp();
+            }
+        }
+        deleteTopics(admin);
+    }
+
+    private void deleteTopics(QueueAdmin admin) throws InterruptedException {
+        Set<RunTopics> runs = new HashSet<>(ours(admin.runs()));
+        runs.addAll(ours(admin.runsWithResults()));
+        for (RunTopics run : runs) {
+            admin.delete(run);
+        }
+    }
+
+    private List<RunTopics> ours(List<RunTopics> runs) {
+        return runs.stream().filter(run -> run.folder().equals(folder)).toList();
+    }
+
+    /** Ends the run for the workers, and leaves no submission on the cluster. */
+    private void endRun() throws InterruptedException {
+        try (QueueAdmin admin = new QueueAdmin(parts.connection())) {
+            deleteTopics(admin);
+        } catch (KafkaException e) {
+            parts.listener()
+                    .warn("The run's topics could not be deleted (" + QueueException.reason(e)
+                            + "). The next run into this folder deletes them.");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package quorumbook.repl.grading.queue.coordinator;
+
+import java.io.IOException;
+import quorumbook.repl.grading.queue.JobResult;
+import quorumbook.repl.grading.queue.WorkerStatus;
+import quorumbook.repl.grading.result.AttemptResult;
+
+/** Applies what workers send to the pending jobs and the table of workers. */
+final class Inbox implements ResultReader.Handler {
+    private final PendingJobs pending;
+    private final WorkerTable workers;
+    private final CoordinatorListener listener;
+    private final boolean live;
+
+    /** @param live false for the topic of an earlier start: its statuses are old, and its faults are to be tried again */
+    Inbox(PendingJobs pending, WorkerTable workers, CoordinatorListener listener, boolean live) {
+        this.pending = pending;
+        this.workers = workers;
+        this.listener = listener;
+        this.live = live;
+    }
+
+    @Override
+    public void status(WorkerStatus status) {
+        if (live) {
+            workers.heard(status);
+        }
+    }
+
+    @Override
+    public void result(JobResult result) throws IOException {
+        if (!live && result.findings().result().blame() == AttemptResult.Blame.INFRASTRUCTURE) {
+            return;
+        }
+        try {
+            pending.record(result).ifPresent(recorded -> {
+                workers.credit(result);
+                listener.recorded(recorded);
+            });
+        } catch (IllegalArgumentException e) {
+            unreadable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void unreadable(String why) {
+        listener.warn("Ignored a message from a worker (" + why + ").");
+    }
+}

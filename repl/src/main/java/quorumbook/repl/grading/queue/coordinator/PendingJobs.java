@@ -1,0 +1,122 @@
+package quorumbook.repl.grading.queue.coordinator;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.queue.GraderVersion;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.queue.JobResult;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.grading.run.Findings;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.StoreLedger;
+
+/** The jobs that have no receipt yet. The first result of a job is recorded, and later ones are dropped. For one thread. */
+public final class PendingJobs {
+    private static final String EXHAUSTED =
+            "No worker returned a result, and the queue delivers the job no more. Its workers were ended or lost their connection while they judged it. The next run of grade tries again.";
+
+    private final StoreLedger ledger;
+    private final Results results;
+    private final InstantSource clock;
+    private final Map<String, Job> pending = new LinkedHashMap<>();
+    private final List<AttemptResult> finished = new ArrayList<>();
+    private final int earlier;
+    private Spent spent = Spent.nothing();
+
+    /** @param results describes the coordinator, for the results that it has to write itself */
+    public PendingJobs(
+            List<Paper> papers, StoreLedger ledger, Results results, GraderVersion version, InstantSource clock) {
+        this.ledger = ledger;
+        this.results = results;
+        this.clock = clock;
+        // By shape, so that a worker can keep its servers from one job to the next.
+        Map<LessonId, String> shapes = new HashMap<>();
+        Comparator<Paper> order = Comparator.comparing((Paper paper) -> shapes.computeIfAbsent(
+                        paper.exercise(),
+                        id -> ledger.book().lab(id).orElseThrow().cluster().toString()))
+                .thenComparing(paper -> paper.exercise().toString())
+                .thenComparing(Paper::learner);
+        for (Paper paper : papers.stream().sorted(order).toList()) {
+            ledger.finishedInAnySandbox(paper).ifPresentOrElse(finished::add, () -> {
+                Job job = Job.of(paper, ledger.timeLimit(), version);
+                pending.put(job.id(), job);
+            });
+        }
+        earlier = finished.size();
+    }
+
+    public boolean isEmpty() {
+        return pending.isEmpty();
+    }
+
+    /** In the order in which they are to be judged. */
+    List<Job> jobs() {
+        return List.copyOf(pending.values());
+    }
+
+    Optional<Job> job(String id) {
+        return Optional.ofNullable(pending.get(id));
+    }
+
+    /**
+     * Writes the receipt, unless the job has one.
+     *
+     * @throws IllegalArgumentException if the result is not about the job that it names
+     */
+    Optional<AttemptResult> record(JobResult result) throws IOException {
+        Job job = pending.get(result.job());
+        if (job == null) {
+            return Optional.empty();
+        }
+        Paper paper = job.paper();
+        AttemptResult claimed = result.findings().result();
+        if (!claimed.learner().equals(job.learner())
+                || !claimed.exercise().equals(job.exercise())
+                || claimed.seed() != job.seed()
+                || !claimed.submitted().equals(paper.sha256())) {
+            throw new IllegalArgumentException("it is not about the submission of " + job.label());
+        }
+        // The newest receipt counts when a run is resumed, so all of them must have the time of one clock.
+        AttemptResult kept = keep(job, result.findings().at(clock.instant()));
+        spent = spent.and(result.spent());
+        return Optional.of(kept);
+    }
+
+    /** Records the job as unknown, through no fault of the learner's. */
+    AttemptResult giveUp(Job job) throws IOException {
+        return keep(job, Findings.withoutEvidence(results.troubled(job.paper(), EXHAUSTED, false)));
+    }
+
+    private AttemptResult keep(Job job, Findings findings) throws IOException {
+        ledger.keep(job.paper(), findings);
+        pending.remove(job.id());
+        finished.add(findings.result());
+        return findings.result();
+    }
+
+    Course course(Duration took) {
+        return new Course(finished.size() + pending.size(), earlier, finished.size() - earlier, List.of(), took);
+    }
+
+    /** Those of earlier runs too. */
+    public List<AttemptResult> results() {
+        return List.copyOf(finished);
+    }
+
+    /** The time of all workers, added up. */
+    public Spent spent() {
+        return spent;
+    }
+}

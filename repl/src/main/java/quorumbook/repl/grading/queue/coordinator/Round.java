@@ -1,0 +1,128 @@
+package quorumbook.repl.grading.queue.coordinator;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.queue.QueueAdmin;
+import quorumbook.repl.grading.queue.RunTopics;
+
+/** One pair of topics: publishes the pending jobs, and collects results until none is pending or the topics are of no more use. */
+final class Round {
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** A broker of a large cluster may list a new topic a little late. */
+    private static final Duration MISSING = Duration.ofSeconds(10);
+
+    /** Longer than the longest lock that a broker allows by default. */
+    private static final Duration STALLED = Duration.ofMinutes(3);
+
+    private final Coordinator.Parts parts;
+    private final QueueAdmin admin;
+    private final RunTopics topics;
+    private long listedAt = System.nanoTime();
+    private long busyAt = System.nanoTime();
+    private int pendingBefore;
+
+    Round(Coordinator.Parts parts, QueueAdmin admin, RunTopics topics) {
+        this.parts = parts;
+        this.admin = admin;
+        this.topics = topics;
+    }
+
+    /** @throws KafkaException if the jobs cannot be published; later outages are waited for */
+    void run() throws IOException, InterruptedException {
+        admin.create(topics);
+        Exhaustion exhaustion = new Exhaustion(publish());
+        try (ResultReader reader = new ResultReader(
+                parts.connection(), topics, new Inbox(parts.pending(), parts.workers(), parts.listener(), true))) {
+            boolean usable = true;
+            while (usable && parts.goesOn()) {
+                try {
+                    collect(reader);
+                    usable = !parts.goesOn() || inspect(reader, exhaustion);
+                    parts.outage().ended();
+                } catch (KafkaException e) {
+                    parts.outage().began(e);
+                    busyAt = System.nanoTime();
+                }
+                parts.tick();
+            }
+        }
+    }
+
+    private Map<String, Long> publish() throws InterruptedException {
+        Producer<String, byte[]> producer = parts.connection().producer();
+        try {
+            Map<String, Future<RecordMetadata>> sent = new HashMap<>();
+            for (Job job : parts.pending().jobs()) {
+                Future<RecordMetadata> stored = producer.send(job.toRecord(topics));
+                if (stored.isDone()) {
+                    // Without a broker, each further send would block for its whole timeout.
+                    QueueAdmin.await(stored);
+                }
+                sent.put(job.id(), stored);
+            }
+            Map<String, Long> offsets = new HashMap<>();
+            for (Map.Entry<String, Future<RecordMetadata>> each : sent.entrySet()) {
+                offsets.put(each.getKey(), QueueAdmin.await(each.getValue()).offset());
+            }
+            return offsets;
+        } finally {
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    private void collect(ResultReader reader) throws IOException {
+        long began = System.nanoTime();
+        while (parts.goesOn() && !hasPassed(TICK, began)) {
+            reader.poll();
+        }
+    }
+
+    /** Gives up exhausted jobs. Returns false if the rest must be published again. */
+    private boolean inspect(ResultReader reader, Exhaustion exhaustion) throws IOException, InterruptedException {
+        if (!admin.runs().contains(topics)) {
+            return !hasPassed(MISSING, listedAt) || republish("The run's topics are gone.");
+        }
+        listedAt = System.nanoTime();
+        PendingJobs pending = parts.pending();
+        List<Job> candidates = exhaustion.candidates(
+                pending.jobs(), admin.backlog(topics), parts.workers().held());
+        if (!candidates.isEmpty()) {
+            reader.catchUp();
+            for (Job job : candidates) {
+                if (pending.job(job.id()).isPresent()) {
+                    parts.listener().recorded(pending.giveUp(job));
+                }
+            }
+        }
+        return !isStalled() || republish("Workers are idle, but the queue delivers no jobs.");
+    }
+
+    private boolean isStalled() {
+        int left = parts.pending().jobs().size();
+        if (left != pendingBefore
+                || !parts.workers().anyPresent()
+                || !parts.workers().held().isEmpty()) {
+            busyAt = System.nanoTime();
+        }
+        pendingBefore = left;
+        return hasPassed(STALLED, busyAt);
+    }
+
+    private boolean republish(String why) {
+        parts.listener().warn(why + " Publishing the remaining jobs again.");
+        return false;
+    }
+
+    private static boolean hasPassed(Duration time, long since) {
+        return System.nanoTime() - since >= time.toNanos();
+    }
+}

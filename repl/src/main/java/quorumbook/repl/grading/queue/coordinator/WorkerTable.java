@@ -1,0 +1,131 @@
+package quorumbook.repl.grading.queue.coordinator;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.queue.JobResult;
+import quorumbook.repl.grading.queue.WorkerStatus;
+import quorumbook.repl.grading.result.Engine;
+
+/** The workers that the coordinator has heard from. It decides nothing about jobs, which the share group assigns. For one thread. */
+public final class WorkerTable {
+    /** After so long without a status, a worker counts as gone. */
+    static final Duration SILENCE = WorkerStatus.INTERVAL.multipliedBy(4);
+
+    private static final int LONGEST_NAME = 64;
+
+    private final CoordinatorListener listener;
+    private final InstantSource clock;
+    private final Map<String, Entry> workers = new TreeMap<>();
+    private Duration staffed = Duration.ZERO;
+    private Instant lastTick;
+
+    /**
+     * @param judged how many of its results were recorded
+     * @param withoutSandbox how many of those
+     * @param jobs the labels of the jobs that it holds
+     */
+    public record Row(String name, boolean present, int judged, int withoutSandbox, List<String> jobs) {}
+
+    private static final class Entry {
+        private boolean present;
+        private Instant heard = Instant.EPOCH;
+        private List<String> jobs = List.of();
+        private int judged;
+        private int withoutSandbox;
+    }
+
+    WorkerTable(CoordinatorListener listener, InstantSource clock) {
+        this.listener = listener;
+        this.clock = clock;
+        lastTick = clock.instant();
+    }
+
+    void heard(WorkerStatus status) {
+        String name = printable(status.worker());
+        if (status.refusal().isPresent()) {
+            listener.warn(
+                    "Worker " + name + " takes no jobs: " + status.refusal().get());
+            return;
+        }
+        Entry worker = entry(name);
+        boolean present = status.slots() > 0;
+        if (present != worker.present) {
+            listener.info(
+                    "Worker " + name + (present ? " joined, and judges " + status.slots() + " at a time." : " left."));
+        }
+        worker.present = present;
+        worker.heard = clock.instant();
+        worker.jobs = status.jobs();
+    }
+
+    void credit(JobResult result) {
+        Entry worker = entry(printable(result.worker()));
+        worker.judged++;
+        if (result.findings().result().engine().sandbox().equals(Engine.NO_SANDBOX)) {
+            worker.withoutSandbox++;
+        }
+    }
+
+    /** Notices workers that have gone silent. */
+    void tick() {
+        Instant now = clock.instant();
+        if (anyPresent()) {
+            staffed = staffed.plus(Duration.between(lastTick, now));
+        }
+        lastTick = now;
+        workers.forEach((name, worker) -> {
+            if (worker.present && worker.heard.plus(SILENCE).isBefore(now)) {
+                worker.present = false;
+                worker.jobs = List.of();
+                listener.warn("Worker " + name + " has been silent for " + SILENCE.toSeconds()
+                        + " s. Other workers get its jobs.");
+            }
+        });
+    }
+
+    boolean anyPresent() {
+        return workers.values().stream().anyMatch(worker -> worker.present);
+    }
+
+    /** The ids of the jobs that workers say they hold. */
+    Set<String> held() {
+        return workers.values().stream().flatMap(worker -> worker.jobs.stream()).collect(Collectors.toSet());
+    }
+
+    /** For how long there was at least one worker. */
+    Duration staffed() {
+        return staffed;
+    }
+
+    /** @param label of a job that is still pending */
+    List<Row> rows(Function<String, Optional<String>> label) {
+        return workers.entrySet().stream()
+                .map(each -> new Row(
+                        each.getKey(),
+                        each.getValue().present,
+                        each.getValue().judged,
+                        each.getValue().withoutSandbox,
+                        each.getValue().jobs.stream()
+                                .flatMap(id -> label.apply(id).stream())
+                                .toList()))
+                .toList();
+    }
+
+    private Entry entry(String name) {
+        return workers.computeIfAbsent(name, any -> new Entry());
+    }
+
+    /** The name comes from another machine, and goes into a line that is repainted. */
+    private static String printable(String name) {
+        String clean = name.replaceAll("[^\\p{L}\\p{N}._-]", "?");
+        return clean.substring(0, Math.min(clean.length(), LONGEST_NAME));
+    }
+}

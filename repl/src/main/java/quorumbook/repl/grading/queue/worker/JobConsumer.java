@@ -1,0 +1,129 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.await.Eventually;
+import quorumbook.repl.grading.queue.QueueConnection;
+import quorumbook.repl.grading.queue.RunTopics;
+
+/**
+ * One member of the share group, which holds at most one job. After any {@link KafkaException} the job belongs to the group again, and this consumer must be closed. For one thread.
+ */
+final class JobConsumer implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration DEFAULT_LOCK = Duration.ofSeconds(30);
+    private static final Duration LONGEST_RENEWAL_INTERVAL = Duration.ofSeconds(10);
+
+    private final ShareConsumer<String, byte[]> consumer;
+    private @Nullable ConsumerRecord<String, byte[]> held;
+    private Duration lock = DEFAULT_LOCK;
+
+    /** By the wall clock, because {@code System.nanoTime} stands still while a machine is suspended. */
+    private Instant renewed = Instant.EPOCH;
+
+    private int unconfirmed;
+    private @Nullable Exception refusal;
+
+    JobConsumer(QueueConnection connection, RunTopics run) {
+        consumer = connection.jobConsumer();
+        consumer.setAcknowledgementCommitCallback((offsets, failure) -> {
+            unconfirmed--;
+            refusal = failure;
+        });
+        consumer.subscribe(List.of(run.jobs().topic()));
+    }
+
+    /** Waits briefly for a job, and holds it until {@link #finish}. */
+    Optional<byte[]> poll() {
+        ConsumerRecords<String, byte[]> records = consumer.poll(POLL);
+        if (records.isEmpty()) {
+            return Optional.empty();
+        }
+        held = records.iterator().next();
+        lock = consumer.acquisitionLockTimeoutMs().map(Duration::ofMillis).orElse(DEFAULT_LOCK);
+        renewed = Instant.now();
+        return Optional.of(Objects.requireNonNullElse(held.value(), new byte[0]));
+    }
+
+    /** How often the job has been delivered, this time included. */
+    int deliveries() {
+        return held().deliveryCount().orElse((short) 1);
+    }
+
+    /** How long the broker keeps a job for a member that does not renew its lock. */
+    Duration lock() {
+        return lock;
+    }
+
+    void renewIfDue() throws InterruptedException {
+        if (sinceRenewal().toNanos() >= Math.min(lock.toNanos() / 3, LONGEST_RENEWAL_INTERVAL.toNanos())) {
+            renew();
+        }
+    }
+
+    /** Returns only if the broker confirms that the job is still ours. */
+    void renew() throws InterruptedException {
+        // The broker also confirms the renewal of a job that the group has finished since.
+        if (sinceRenewal().compareTo(lock) >= 0) {
+            throw new KafkaException(
+                    "this worker was stalled for " + sinceRenewal().toSeconds() + " s");
+        }
+        renewed = Instant.now();
+        acknowledge(AcknowledgeType.RENEW);
+        // Returns the renewed record. Before the confirmation, a poll would ask the broker for another job.
+        if (consumer.poll(Duration.ZERO).count() != 1) {
+            throw new KafkaException("the broker did not renew the lock");
+        }
+    }
+
+    /** Positive also if the clock was set back. */
+    private Duration sinceRenewal() {
+        return Duration.between(renewed, Instant.now()).abs();
+    }
+
+    void finish(AcknowledgeType how) throws InterruptedException {
+        acknowledge(how);
+        held = null;
+    }
+
+    /** {@code commitSync} can outlast its timeout (KAFKA-21485). The client runs the callback inside {@code commitAsync}. */
+    private void acknowledge(AcknowledgeType how) throws InterruptedException {
+        consumer.acknowledge(held(), how);
+        unconfirmed = 1;
+        Eventually.Sight<Boolean> confirmed = Eventually.look(
+                lock,
+                () -> {
+                    consumer.commitAsync();
+                    return unconfirmed <= 0;
+                },
+                Boolean::booleanValue);
+        if (!confirmed.satisfied()) {
+            throw new KafkaException(
+                    "the broker did not answer within " + lock.toSeconds() + " s",
+                    confirmed.failure().orElse(null));
+        }
+        if (refusal != null) {
+            throw new KafkaException(refusal);
+        }
+    }
+
+    private ConsumerRecord<String, byte[]> held() {
+        return Objects.requireNonNull(held, "no job is held");
+    }
+
+    /** Gives a job that is still held back to the group. */
+    @Override
+    public void close() {
+        consumer.close(CLOSE_TIMEOUT);
+    }
+}

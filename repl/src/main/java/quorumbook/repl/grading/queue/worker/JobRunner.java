@@ -1,0 +1,92 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.PaperJudge;
+import quorumbook.repl.grading.run.Tried;
+
+/** Runs the long steps of one slot on a thread of their own, so that the slot can renew its lock meanwhile. */
+final class JobRunner implements AutoCloseable {
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
+
+    private final WorkerSetup setup;
+    private final Lock fixedPorts;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+        Thread daemon = new Thread(task, "quorumbook-job");
+        daemon.setDaemon(true);
+        return daemon;
+    });
+
+    // Used on that thread only.
+    private @Nullable PaperJudge judge;
+
+    /** @param fixedPorts held while an exercise runs whose submission chooses the ports, which another slot's may choose too */
+    JobRunner(WorkerSetup setup, Lock fixedPorts) {
+        this.setup = setup;
+        this.fixedPorts = fixedPorts;
+    }
+
+    /** Cancelling the future stops the submission and ends its servers. */
+    Future<Tried> judge(Job job) {
+        return submit(() -> {
+            Paper paper = job.paper();
+            if (!(setup.book().lab(paper.exercise()).orElseThrow().cluster() instanceof HandInstalled)) {
+                return judge(paper, job.limit());
+            }
+            fixedPorts.lockInterruptibly();
+            try {
+                return judge(paper, job.limit());
+            } finally {
+                fixedPorts.unlock();
+            }
+        });
+    }
+
+    /** All jobs of a run have the same limit. */
+    private Tried judge(Paper paper, Duration limit) throws InterruptedException {
+        if (judge == null) {
+            judge = new PaperJudge(
+                    setup.results(), () -> setup.examiners().apply(limit), PaperJudge.timeoutFor(limit), () -> false);
+        }
+        try {
+            return judge.judge(paper);
+        } catch (InterruptedException e) {
+            endServers();
+            throw e;
+        }
+    }
+
+    <T> Future<T> submit(Callable<T> step) {
+        return thread.submit(step);
+    }
+
+    private void endServers() {
+        PaperJudge ending = judge;
+        judge = null;
+        if (ending != null) {
+            ending.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.execute(this::endServers);
+        thread.shutdown();
+        try {
+            if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                thread.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.util.HashSet;
+import java.util.Set;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.queue.QueueException;
+import quorumbook.repl.grading.run.Tried;
+
+/** Tells a broken machine from a job that fails everywhere: only the former fails different jobs in a row. */
+final class MachineFaults {
+    private static final int MOST_JOBS_IN_A_ROW = 3;
+
+    /** After so many deliveries a fault is reported as the job's result, so that its reason reaches the teacher. */
+    private static final int LAST_DELIVERY = 3;
+
+    private final Set<String> failed = new HashSet<>();
+
+    /** Whether the job should go back to the queue, for another worker to try. */
+    synchronized boolean shouldRelease(Job job, Tried tried, int deliveries) {
+        if (tried.seen().isPresent()) {
+            failed.clear();
+            return false;
+        }
+        failed.add(job.id());
+        if (failed.size() >= MOST_JOBS_IN_A_ROW) {
+            throw new QueueException("This worker stops, because it could not judge " + MOST_JOBS_IN_A_ROW
+                    + " different jobs in a row. Other workers will get them. ./quorumbook doctor may tell what is wrong here. The last reason: "
+                    + tried.result().trouble().orElse("none"));
+        }
+        return deliveries < LAST_DELIVERY;
+    }
+}

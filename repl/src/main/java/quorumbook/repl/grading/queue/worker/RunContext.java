@@ -1,0 +1,33 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import org.apache.kafka.clients.producer.Producer;
+import quorumbook.repl.grading.queue.QueueConnection;
+import quorumbook.repl.grading.queue.RunTopics;
+
+/**
+ * What the slots of one worker share while they serve one run.
+ *
+ * @param end counted down when the worker leaves the run
+ */
+record RunContext(
+        QueueConnection connection,
+        RunTopics topics,
+        WorkerSetup setup,
+        WorkerListener listener,
+        Producer<String, byte[]> producer,
+        MachineFaults faults,
+        Lock fixedPorts,
+        CountDownLatch end) {
+    boolean hasEnded() {
+        return end.getCount() == 0;
+    }
+
+    /** Returns whether it has ended. */
+    boolean awaitEnd(Duration longest) throws InterruptedException {
+        return end.await(longest.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

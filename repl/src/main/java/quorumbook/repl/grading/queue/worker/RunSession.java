@@ -1,0 +1,120 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.repl.grading.queue.QueueConnection;
+import quorumbook.repl.grading.queue.QueueException;
+import quorumbook.repl.grading.queue.RunTopics;
+import quorumbook.repl.grading.queue.WorkerStatus;
+
+/** A worker's part in one run: the threads of its slots, and its heartbeat. For one thread. */
+final class RunSession implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RunSession.class);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
+
+    private final RunContext run;
+    private final List<Slot> slots = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private @Nullable WorkerStatus reported;
+    private long reportedAt;
+
+    RunSession(QueueConnection connection, RunTopics topics, WorkerSetup setup, WorkerListener listener) {
+        run = new RunContext(
+                connection,
+                topics,
+                setup,
+                listener,
+                connection.producer(),
+                new MachineFaults(),
+                new ReentrantLock(),
+                new CountDownLatch(1));
+        for (int number = 1; number <= setup.slots(); number++) {
+            Slot slot = new Slot(run);
+            slots.add(slot);
+            threads.add(new Thread(() -> work(slot), "quorumbook-slot-" + number));
+        }
+        threads.forEach(Thread::start);
+    }
+
+    RunTopics topics() {
+        return run.topics();
+    }
+
+    private void work(Slot slot) {
+        try {
+            slot.work();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            failure.compareAndSet(null, e);
+            run.end().countDown();
+        }
+    }
+
+    /** Tells the coordinator what the slots hold, if that has changed or is due. Throws what a slot has failed with. */
+    void report() {
+        Throwable failed = failure.get();
+        if (failed != null) {
+            throw failed instanceof QueueException known
+                    ? known
+                    : new IllegalStateException("a slot failed with " + failed, failed);
+        }
+        WorkerStatus status = new WorkerStatus(
+                run.setup().name(),
+                slots.size(),
+                slots.stream().flatMap(slot -> slot.current().stream()).toList(),
+                Optional.empty());
+        if (!status.equals(reported) || System.nanoTime() - reportedAt >= WorkerStatus.INTERVAL.toNanos()) {
+            reported = status;
+            reportedAt = System.nanoTime();
+            send(status);
+        }
+    }
+
+    /** Does not wait: the next status replaces one that is lost. */
+    private void send(WorkerStatus status) {
+        Future<RecordMetadata> unused = run.producer().send(status.toRecord(run.topics()), (stored, lost) -> {
+            if (lost != null) {
+                LOG.debug("a status was not sent", lost);
+            }
+        });
+    }
+
+    /** As {@link #close}, and tells the coordinator, whose run goes on. */
+    void leave() {
+        stopSlots();
+        if (reported != null) {
+            send(new WorkerStatus(run.setup().name(), 0, List.of(), Optional.empty()));
+        }
+        run.producer().close(FLUSH_TIMEOUT);
+    }
+
+    /** Stops the jobs, which go back to the queue, and ends their servers. */
+    @Override
+    public void close() {
+        stopSlots();
+        run.producer().close(Duration.ZERO);
+    }
+
+    private void stopSlots() {
+        run.end().countDown();
+        try {
+            for (Thread thread : threads) {
+                thread.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

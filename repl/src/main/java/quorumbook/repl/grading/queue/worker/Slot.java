@@ -1,0 +1,159 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.await.Cause;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.queue.JobResult;
+import quorumbook.repl.grading.queue.QueueAdmin;
+import quorumbook.repl.grading.queue.QueueException;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Findings;
+import quorumbook.repl.grading.run.Tried;
+
+/** Takes one job after the other from one run. Each slot has its own consumer, since one that renews a job fetches no other (KAFKA-21760). */
+final class Slot {
+    private static final Logger LOG = LoggerFactory.getLogger(Slot.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+    private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+
+    private final RunContext run;
+    private final JobRunner runner;
+    private volatile Optional<String> current = Optional.empty();
+
+    Slot(RunContext run) {
+        this.run = run;
+        runner = new JobRunner(run.setup(), run.fixedPorts());
+    }
+
+    /** The id of the job that it holds. */
+    Optional<String> current() {
+        return current;
+    }
+
+    /**
+     * Returns when the worker leaves the run.
+     *
+     * @throws QueueException if the worker cannot go on
+     */
+    void work() throws InterruptedException {
+        try (runner) {
+            do {
+                consume();
+            } while (!run.awaitEnd(RECONNECT_DELAY));
+        }
+    }
+
+    private void consume() throws InterruptedException {
+        try (JobConsumer consumer = new JobConsumer(run.connection(), run.topics())) {
+            while (!run.hasEnded()) {
+                Optional<byte[]> message = consumer.poll();
+                if (message.isPresent()) {
+                    handle(message.get(), consumer);
+                }
+            }
+        } catch (CancellationException e) {
+            LOG.debug("the job was stopped with the worker", e);
+        } catch (KafkaException e) {
+            QueueException.throwIfPermanent(e, run.connection().bootstrap());
+            LOG.warn("the share consumer is replaced", e);
+        }
+    }
+
+    private void handle(byte[] message, JobConsumer consumer) throws InterruptedException {
+        Job job;
+        try {
+            job = Job.decode(message);
+        } catch (IOException e) {
+            run.listener().warn("Rejected a record that is not a job (" + e.getMessage() + ").");
+            consumer.finish(AcknowledgeType.REJECT);
+            return;
+        }
+        current = Optional.of(job.id());
+        boolean released;
+        try {
+            released = judge(job, consumer);
+        } catch (KafkaException e) {
+            run.listener()
+                    .warn("Lost the lock on " + job.label() + ", so the queue delivers it again ("
+                            + QueueException.reason(e) + ").");
+            throw e;
+        } finally {
+            current = Optional.empty();
+        }
+        consumer.finish(released ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
+        if (released) {
+            // The broker would deliver it to this slot again at once.
+            run.awaitEnd(consumer.lock());
+        }
+    }
+
+    /** Returns whether the job is to be released; if not, its result is stored. */
+    private boolean judge(Job job, JobConsumer consumer) throws InterruptedException {
+        Tried tried = await(runner.judge(job), consumer);
+        // A worker that was suspended may have seen timeouts that are not the learner's fault. It has then lost its
+        // lock.
+        consumer.renew();
+        if (run.faults().shouldRelease(job, tried, consumer.deliveries())) {
+            run.listener()
+                    .warn("Gave " + job.label() + " back to the queue: "
+                            + tried.result().trouble().orElse("it could not be judged here."));
+            return true;
+        }
+        run.listener().judged(job, await(runner.submit(() -> send(job, tried)), consumer));
+        return false;
+    }
+
+    private AttemptResult send(Job job, Tried judged) throws InterruptedException {
+        Tried tried = judged;
+        List<ProducerRecord<String, byte[]>> records;
+        try {
+            records = records(job, tried);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            tried = run.setup().results().unwritable(job.paper(), judged, e);
+            records = records(job, tried);
+        }
+        for (ProducerRecord<String, byte[]> record : records) {
+            QueueAdmin.await(run.producer().send(record));
+        }
+        return tried.result();
+    }
+
+    private List<ProducerRecord<String, byte[]>> records(Job job, Tried tried) {
+        return new JobResult(job.id(), run.setup().name(), Findings.of(tried), tried.spent()).toRecords(run.topics());
+    }
+
+    /** Renews the lock while it waits, and cancels the step if that fails or the worker leaves. */
+    private <T> T await(Future<T> step, JobConsumer consumer) throws InterruptedException {
+        try {
+            while (!run.hasEnded()) {
+                try {
+                    return step.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    consumer.renewIfDue();
+                }
+            }
+            throw new CancellationException();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof InterruptedException) {
+                // The JVM is ending.
+                throw new InterruptedException();
+            }
+            throw e.getCause() instanceof KafkaException failure ? failure : new IllegalStateException(Cause.of(e));
+        } finally {
+            step.cancel(true);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package quorumbook.repl.grading.queue.worker;
+
+import java.time.Duration;
+import java.util.function.Function;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.queue.GraderVersion;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Results;
+
+/**
+ * What a worker judges with.
+ *
+ * @param name unique among the workers of a queue
+ * @param slots how many jobs it judges at once
+ * @param examiners creates an examiner, with clusters of its own, for a time limit of submissions
+ */
+public record WorkerSetup(
+        String name,
+        int slots,
+        GraderVersion version,
+        Book book,
+        Results results,
+        Function<Duration, Examining> examiners) {}

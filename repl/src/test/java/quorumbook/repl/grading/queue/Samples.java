@@ -1,0 +1,112 @@
+package quorumbook.repl.grading.queue;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.desk.Book;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Findings;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.PaperJudge;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.Stage;
+import quorumbook.repl.grading.run.Tried;
+
+/** Papers of {@code zookeeper/tree}, judged without servers: the text says what becomes of each. */
+public final class Samples {
+    public static final Book BOOK = Book.in(Path.of(".."));
+    public static final LessonId TREE = LessonId.of("zookeeper/tree");
+    public static final GraderVersion VERSION = GraderVersion.of("1.0.0", BOOK);
+    public static final Duration LIMIT = Duration.ofMinutes(5);
+    public static final RunTopics RUN = new RunTopics(VERSION, "0123456789", 1);
+
+    private Samples() {}
+
+    public static Results results(String sandbox) {
+        return new Results(BOOK, new Engine("1.0.0", "3", "4", "3", "processes", sandbox, "17"), Clock.systemUTC());
+    }
+
+    public static Paper paper(String learner, String text) {
+        return Paper.of(learner, TREE, text, 7);
+    }
+
+    public static Job job(Paper paper) {
+        return Job.of(paper, LIMIT, VERSION);
+    }
+
+    public static Tried judge(Paper paper) throws InterruptedException {
+        try (PaperJudge judge = new PaperJudge(results("none"), Fake::new, LIMIT, () -> false)) {
+            return judge.judge(paper);
+        }
+    }
+
+    public static JobResult result(Paper paper, String worker) throws InterruptedException {
+        Tried tried = judge(paper);
+        return new JobResult(job(paper).id(), worker, Findings.of(tried), tried.spent());
+    }
+
+    /** Four megabytes that do not compress much, the same each time. */
+    public static Map<String, String> largeLogs() {
+        Random random = new Random(1);
+        Map<String, String> logs = new TreeMap<>();
+        for (int server = 1; server <= 20; server++) {
+            byte[] noise = new byte[150_000];
+            random.nextBytes(noise);
+            logs.put("zk" + server, Base64.getEncoder().encodeToString(noise));
+        }
+        return logs;
+    }
+
+    /** Knows {@code wrong}, {@code unclear}, {@code large} and {@code no servers}; any other text passes. */
+    public static class Fake implements Examining {
+        @Override
+        public Examined examine(LessonId exercise, String text, long seed) throws InterruptedException {
+            Verdict verdict = switch (text) {
+                case "wrong" -> Verdict.fail("one", "none", "zk ls /");
+                case "unclear" -> Verdict.unknown("nobody answered", "again");
+                case "no servers" -> throw new ClusterException("No server starts.");
+                default -> Verdict.pass("it is there");
+            };
+            Lab lab = BOOK.lab(exercise).orElseThrow();
+            History history = new History(new Given(seed, Map.of("root", "/größe")), List.of());
+            Report report = new Report(
+                    lab.id(),
+                    seed,
+                    lab.checks().stream()
+                            .map(check -> new Report.Judged(check, verdict))
+                            .toList(),
+                    history);
+            return new Examined(
+                    report,
+                    "输出",
+                    new TreeMap<>(),
+                    List.of(),
+                    Duration.ofMillis(5),
+                    Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
+                    text.equals("large") ? largeLogs() : Map.of("zk1", "INFO ready\n"));
+        }
+
+        @Override
+        public Examined examineAfresh(LessonId exercise, String text, long seed) throws InterruptedException {
+            return examine(exercise, text, seed);
+        }
+
+        @Override
+        public void close() {}
+    }
+}
