@@ -65,7 +65,6 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
                                 limit -> new Waiting(each, sample, watch)),
                         watch))
                 .toList();
-        ExecutorService threads = Executors.newCachedThreadPool();
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
             StoreLedger ledger = new StoreLedger(
@@ -74,25 +73,7 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
                     GradedClass.papers(book, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
             Coordinator coordinator =
                     new Coordinator(broker.connection(), pending, version, RunTopics.folderId("bench", out), watch);
-            List<Future<Void>> running = started.stream()
-                    .map(worker -> threads.<Void>submit(() -> {
-                        try {
-                            worker.run();
-                        } finally {
-                            // A worker ends early only by a failure.
-                            coordinator.stop();
-                        }
-                        return null;
-                    }))
-                    .toList();
-            try {
-                coordinator.run();
-            } finally {
-                started.forEach(QueueWorker::stop);
-            }
-            for (Future<Void> worker : running) {
-                worker.get();
-            }
+            grade(coordinator, started);
             if (pending.results().stream()
                             .filter(result -> result.trouble().isEmpty())
                             .count()
@@ -101,8 +82,32 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
             }
             return watch.last - watch.first.get();
         } finally {
-            threads.shutdownNow();
             Folders.delete(out);
+        }
+    }
+
+    private static void grade(Coordinator coordinator, List<QueueWorker> workers)
+            throws IOException, InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<Void>> running = workers.stream()
+                .map(worker -> threads.<Void>submit(() -> {
+                    try {
+                        worker.run();
+                    } finally {
+                        // A worker ends early only by a failure.
+                        coordinator.stop();
+                    }
+                    return null;
+                }))
+                .toList();
+        try {
+            coordinator.run();
+        } finally {
+            workers.forEach(QueueWorker::stop);
+            threads.shutdown();
+        }
+        for (Future<Void> worker : running) {
+            worker.get();
         }
     }
 

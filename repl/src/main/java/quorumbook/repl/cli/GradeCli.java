@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +18,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.cli.GradeJudging.Judged;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
@@ -27,25 +27,17 @@ import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
-import quorumbook.repl.grading.queue.GraderVersion;
-import quorumbook.repl.grading.queue.coordinator.PendingJobs;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
-import quorumbook.repl.grading.run.Grading;
-import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Marks;
-import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.grading.run.PaperJudge;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
-import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.Summary;
-import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -71,9 +63,6 @@ import quorumbook.repl.terminal.ProgressScreen;
             "started, 130 stopped by Ctrl-C."
         })
 final class GradeCli implements Callable<Integer> {
-    /** So many submissions are worth the minute of a processor that class-data archives take. */
-    static final int MANY = 50;
-
     static final int STOPPED = 130;
 
     private static final int MOST_REMARKS = 20;
@@ -190,7 +179,11 @@ final class GradeCli implements Callable<Integer> {
             warn(roll.shared(before), screen);
             remarks.addAll(roll.everShared(before));
             Remarks kept = Remarks.keep(out, store, remarks, before, intakes.learners());
-            Optional<Judged> all = judged(roll, target, program, ledger(store, book), results, screen);
+            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
+            GradeJudging judging = new GradeJudging(program, ledger, results, out, screen);
+            Optional<Judged> all = target.isPresent()
+                    ? judging.byWorkers(roll, target.get(), Quorumbook.course(spec))
+                    : judging.here(roll, sandbox, jobs);
             return all.isPresent()
                     ? exitCode(
                             intakes,
@@ -233,87 +226,6 @@ final class GradeCli implements Callable<Integer> {
             int more = remarks.size() - MOST_REMARKS;
             screen.show(
                     Page.of(Span.warning("There are " + more + " more remarks; " + Remarks.FILE + " has them all.")));
-        }
-    }
-
-    /** @param standstill why there are others that could not be judged, if no servers could be had any more */
-    private record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
-
-    private StoreLedger ledger(Store store, Book book) {
-        return new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
-    }
-
-    /** Empty if it was stopped. */
-    private Optional<Judged> judged(
-            Roll roll,
-            Optional<QueueOption.Target> target,
-            Program program,
-            StoreLedger ledger,
-            Results results,
-            ProgressScreen screen)
-            throws IOException, InterruptedException {
-        List<AttemptResult> unjudged = unjudged(roll, ledger, screen);
-        Optional<Judged> judged = target.isPresent()
-                ? byWorkers(roll.papers(), target.get(), program, ledger, results, screen)
-                : here(roll.papers(), program, ledger, results, screen);
-        return judged.map(some -> new Judged(
-                Stream.concat(unjudged.stream(), some.results().stream()).toList(), some.spent(), some.standstill()));
-    }
-
-    private Optional<Judged> byWorkers(
-            List<Paper> papers,
-            QueueOption.Target target,
-            Program program,
-            StoreLedger ledger,
-            Results results,
-            ProgressScreen screen)
-            throws IOException, InterruptedException {
-        GraderVersion version = GraderVersion.of(Version.own(), ledger.book());
-        PendingJobs pending = new PendingJobs(papers, ledger, results, version, Clock.systemUTC());
-        return new QueueGrading(target, program, version, out, Quorumbook.course(spec), screen).judge(pending)
-                ? Optional.of(new Judged(pending.results(), pending.spent(), Optional.empty()))
-                : Optional.empty();
-    }
-
-    private Optional<Judged> here(
-            List<Paper> papers, Program program, StoreLedger ledger, Results results, ProgressScreen screen)
-            throws IOException, InterruptedException {
-        if (papers.size() >= MANY) {
-            program.chosen().backend().warmUp(program.run());
-        }
-        Limits limits = Limits.usual().withWhole(ledger.timeLimit());
-        Jobs sideBySide =
-                jobs.map(asked -> Jobs.asked(asked, papers.size())).orElseGet(() -> Jobs.usual(papers.size()));
-        Grading grading = new Grading(
-                ledger,
-                results,
-                () -> sandbox.examiner(program, ledger.book(), limits, sideBySide),
-                PaperJudge.timeoutFor(limits.whole()),
-                new GradeProgress(screen));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading, screen), "quorumbook-stopping"));
-        List<AttemptResult> all =
-                grading.grade(papers, sideBySide.all(), WorkList.Shapes.of(ledger.book(), sideBySide));
-        return grading.wasStopped()
-                ? Optional.empty()
-                : Optional.of(new Judged(all, grading.spent(), grading.standstill()));
-    }
-
-    /** Of a large class that hands in one exercise of all, these are thousands: a minute or two on a slow disk. */
-    private static List<AttemptResult> unjudged(Roll roll, StoreLedger ledger, ProgressScreen screen)
-            throws IOException {
-        if (!roll.unjudged().isEmpty()) {
-            screen.busy("noting what was not handed in");
-        }
-        List<AttemptResult> kept = new ArrayList<>();
-        for (AttemptResult each : roll.unjudged()) {
-            kept.add(ledger.keepUnjudged(each));
-        }
-        return kept;
-    }
-
-    private void stop(Grading grading, ProgressScreen screen) {
-        if (grading.stop()) {
-            GradeProgress.stopped(screen, out);
         }
     }
 

@@ -19,7 +19,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.terminal.ProgressScreen;
 
 /**
- * The part of {@code grade --queue} between reading the submissions and writing the pages.
+ * Runs the coordinator of {@code grade --queue}, and the embedded broker if that is the target.
  *
  * @param course the folder that {@code --course} names
  */
@@ -65,11 +65,9 @@ record QueueGrading(
             coordinator.stop();
             GradeProgress.stopped(screen, out);
         })) {
-            try {
-                coordinator.run();
-            } finally {
-                screen.idle();
-            }
+            coordinator.run();
+        } finally {
+            screen.idle();
         }
         if (pending.isEmpty() && !coordinator.workers().isEmpty()) {
             screen.show(QueueProgress.summary(coordinator.workers()));

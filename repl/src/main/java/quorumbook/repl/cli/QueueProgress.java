@@ -94,6 +94,7 @@ final class QueueProgress implements CoordinatorListener {
                                 : Span.warning(Integer.toString(worker.withoutSandbox()))))
                 .toList();
         return Page.writing()
+                .gap()
                 .table(List.of("worker", "judged", "without a sandbox"), rows)
                 .gap()
                 .done();

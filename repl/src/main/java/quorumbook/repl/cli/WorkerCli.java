@@ -108,7 +108,7 @@ final class WorkerCli implements Callable<Integer> {
         @Override
         public void joined(long unfinished) {
             info("Joined a run with " + unfinished + (unfinished == 1 ? " job" : " jobs") + " left.");
-            if (unfinished >= GradeCli.MANY) {
+            if (unfinished >= GradeJudging.MANY) {
                 program.chosen().backend().warmUp(program.run());
             }
         }

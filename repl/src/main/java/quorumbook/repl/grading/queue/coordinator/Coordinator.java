@@ -38,7 +38,9 @@ public final class Coordinator {
 
         void tick() {
             workers.tick();
-            listener.progress(pending.course(workers.staffed()), rows());
+            if (stopping.getCount() > 0) {
+                listener.progress(pending.course(workers.staffed()), rows());
+            }
         }
     }
 

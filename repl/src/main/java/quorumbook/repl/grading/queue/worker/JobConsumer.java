@@ -31,13 +31,13 @@ final class JobConsumer implements AutoCloseable {
     /** By the wall clock, because {@code System.nanoTime} stands still while a machine is suspended. */
     private Instant renewed = Instant.EPOCH;
 
-    private int unconfirmed;
+    private boolean answered;
     private @Nullable Exception refusal;
 
     JobConsumer(QueueConnection connection, RunTopics run) {
         consumer = connection.jobConsumer();
         consumer.setAcknowledgementCommitCallback((offsets, failure) -> {
-            unconfirmed--;
+            answered = true;
             refusal = failure;
         });
         consumer.subscribe(List.of(run.jobs().topic()));
@@ -99,12 +99,12 @@ final class JobConsumer implements AutoCloseable {
     /** {@code commitSync} can outlast its timeout (KAFKA-21485). The client runs the callback inside {@code commitAsync}. */
     private void acknowledge(AcknowledgeType how) throws InterruptedException {
         consumer.acknowledge(held(), how);
-        unconfirmed = 1;
+        answered = false;
         Eventually.Sight<Boolean> confirmed = Eventually.look(
                 lock,
                 () -> {
                     consumer.commitAsync();
-                    return unconfirmed <= 0;
+                    return answered;
                 },
                 Boolean::booleanValue);
         if (!confirmed.satisfied()) {
