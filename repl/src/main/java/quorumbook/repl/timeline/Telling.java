@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Proof;
@@ -13,6 +14,17 @@ import quorumbook.labs.history.invariant.SentRecords;
 
 /** Goes through events in the order of time, and tells each of them in a moment. */
 final class Telling {
+    /** For each verb of a proof, the verbs whose effect it ends. */
+    private static final Map<String, Set<String>> UNDOES = Map.of(
+            "started",
+            Set.of("killed", "stopped", "paused"),
+            "restarted",
+            Set.of("paused"),
+            "resumed",
+            Set.of("paused"),
+            "rejoined",
+            Set.of("isolated"));
+
     private final History history;
     private final List<Break> breaks;
     private final List<Moment> moments = new ArrayList<>();
@@ -20,6 +32,7 @@ final class Telling {
     private final Servers servers = new Servers(stretches);
     private final Clients clients;
     private final Map<String, Trouble> open = new HashMap<>();
+    private final Map<String, List<Proof>> proofs = new HashMap<>();
     private final List<Trouble> troubles = new ArrayList<>();
 
     /** @param history in the order of time */
@@ -89,6 +102,9 @@ final class Telling {
         if (event instanceof Event.Healed healed) {
             return healed(healed);
         }
+        if (event instanceof Event.Done done) {
+            endFaultsUndoneBy(done.proof());
+        }
         if (event instanceof Event.LogSeen log) {
             return List.of(Looks.read(log, lost(log)));
         }
@@ -108,20 +124,38 @@ final class Telling {
         Set<Lane> lanes =
                 event.proofs().stream().map(proof -> Lane.of(proof.node())).collect(Collectors.toSet());
         open.put(event.fault(), new Trouble(event.fault(), lanes, number, number));
+        proofs.put(event.fault(), event.proofs());
         event.proofs().forEach(servers::follow);
         return marks(lanes, Sign.FAULT, event.fault() + evidence(event.proofs()));
     }
 
     private List<Mark> healed(Event.Healed event) {
-        Trouble over = open.remove(event.fault());
-        if (over != null) {
-            troubles.add(until(over, moments.size() + 1));
-        }
+        Set<Lane> lanes = end(event.fault())
+                .map(Trouble::lanes)
+                .orElseGet(() -> event.proofs().stream()
+                        .map(proof -> Lane.of(proof.node()))
+                        .collect(Collectors.toSet()));
         event.proofs().forEach(servers::follow);
-        Set<Lane> lanes = over == null
-                ? event.proofs().stream().map(proof -> Lane.of(proof.node())).collect(Collectors.toSet())
-                : over.lanes();
         return marks(lanes, Sign.HEALED, "healed: " + event.fault() + evidence(event.proofs()));
+    }
+
+    /** A lab may leave a server crashed or paused for the learner to bring back. The history then has no healing. */
+    private void endFaultsUndoneBy(Proof done) {
+        Set<String> undone = UNDOES.getOrDefault(done.verb(), Set.of());
+        for (String fault : List.copyOf(open.keySet())) {
+            List<Proof> causes = proofs.getOrDefault(fault, List.of());
+            if (!causes.isEmpty()
+                    && causes.stream()
+                            .allMatch(cause -> cause.node().equals(done.node()) && undone.contains(cause.verb()))) {
+                end(fault);
+            }
+        }
+    }
+
+    private Optional<Trouble> end(String fault) {
+        Optional<Trouble> over = Optional.ofNullable(open.remove(fault));
+        over.ifPresent(trouble -> troubles.add(until(trouble, moments.size() + 1)));
+        return over;
     }
 
     /** The same fault at several servers is said once. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
@@ -67,6 +68,24 @@ class TimelineTest {
         assertThat(timeline.state(Lane.of(NodeId.kafka(1)), 2)).contains(State.LEADS);
         assertThat(timeline.state(Lane.of(NodeId.kafka(2)), 1)).contains(State.LEADS);
         assertThat(timeline.state(Lane.of(NodeId.kafka(2)), 2)).contains(State.SERVES);
+    }
+
+    @Test
+    void aFaultThatTheLabLeftEndsWhenTheLearnerUndoesIt() {
+        Story story = new Story()
+                .add(at -> new Event.Inflicted(
+                        at, "zk2 crashed", List.of(new Proof(NodeId.zk(2), "killed", at, List.of("it is gone")))))
+                .command("/start", "started", 1)
+                .command("/start", "started", 2)
+                .after(100)
+                .typed("zk ls /");
+        Timeline timeline = Timeline.of(story.history(), List.of());
+
+        assertThat(timeline.troubles())
+                .singleElement()
+                .satisfies(fault -> assertThat(
+                                timeline.moments().get(fault.to() - 1).words())
+                        .startsWith("zk2 started"));
     }
 
     @Test
