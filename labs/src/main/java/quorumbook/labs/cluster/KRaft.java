@@ -70,7 +70,9 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
     @Override
     public String describe() {
         String nodes = brokers == 1 ? "one Kafka broker" : brokers + " Kafka brokers";
-        String running = isCombined() ? nodes : nodes + " and " + controllers + " controllers";
+        String running = isCombined()
+                ? nodes
+                : nodes + " and " + (controllers == 1 ? "one controller" : controllers + " controllers");
         return spareBrokers == 0 ? running : running + " and " + spareBrokers + " spare";
     }
 }
