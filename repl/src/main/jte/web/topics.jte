@@ -8,7 +8,7 @@
                 <h3><code>${block.name()}</code> <small>${block.leader()}</small> <span class="tag ${block.degraded() ? "degraded" : ""}">${block.isr()}</span></h3>
                 @for(TopicsView.Bar bar : block.bars())
                     <div class="replica ${bar.style()}">
-                        <code title="${bar.name()}">${bar.name()}</code>
+                        <code title="${bar.name()}"><bdi>${bar.name()}</bdi></code>
                         <span class="status">${bar.status()}</span>
                         <span class="bar" style="--solid: ${bar.solid()}%; --end: ${bar.end()}%"></span>
                         <small>${bar.numbers()}</small>

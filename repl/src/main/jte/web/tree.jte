@@ -9,7 +9,8 @@
                     <code class="name">${line.name()}</code>
                     @if(!line.data().isEmpty())<code class="value">${line.data()}</code>@endif
                     @if(!line.version().isEmpty())<small>${line.version()}</small>@endif
-                    @if(!line.owner().isEmpty())<span class="tag owner">${line.owner()}</span>@endif
+                    @if(!line.kind().isEmpty())<span class="tag owner">${line.kind()}</span>@endif
+                    @if(!line.acl().isEmpty())<span class="tag">ACL ${line.acl()}</span>@endif
                     @if(!line.watchers().isEmpty())<span class="tag watchers">${line.watchers()}</span>@endif
                     @if(!line.more().isEmpty())<small>${line.more()}</small>@endif
                 </li>

@@ -13,11 +13,17 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.txn.CreateContainerTxn;
 import org.apache.zookeeper.txn.CreateTTLTxn;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.SetACLTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
 import org.jspecify.annotations.Nullable;
 
@@ -41,16 +47,50 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
      * @param preview the beginning of its data, read as UTF-8
      * @param size of its data, in bytes
      * @param owner the session of an ephemeral znode, else 0
+     * @param kind {@code container}, or such as {@code TTL 500 ms}; empty for other znodes
+     * @param acl such as {@code digest:ops:cdrwa}, without password hashes; empty if anyone may do everything
      */
-    public record Entry(String preview, int size, int version, long owner) {
-        static Entry of(byte @Nullable [] data, int version, long owner) {
-            return data == null
-                    ? new Entry("", 0, version, owner)
-                    : new Entry(
-                            new String(data, 0, Math.min(data.length, PREVIEW_BYTES), UTF_8),
-                            data.length,
-                            version,
-                            owner);
+    public record Entry(String preview, int size, int version, long owner, String kind, String acl) {
+        static final String CONTAINER = "container";
+
+        /** A znode that is neither a container nor has a TTL, and is open to anyone. */
+        public Entry(String preview, int size, int version, long owner) {
+            this(preview, size, version, owner, "", "");
+        }
+
+        static Entry of(byte @Nullable [] data, long owner, String kind, List<ACL> acl) {
+            return new Entry("", 0, 0, owner, kind, words(acl)).withData(data, 0);
+        }
+
+        static String ttl(long millis) {
+            return "TTL " + millis + " ms";
+        }
+
+        Entry withData(byte @Nullable [] data, int newVersion) {
+            byte[] bytes = data == null ? new byte[0] : data;
+            return new Entry(
+                    new String(bytes, 0, Math.min(bytes.length, PREVIEW_BYTES), UTF_8),
+                    bytes.length,
+                    newVersion,
+                    owner,
+                    kind,
+                    acl);
+        }
+
+        Entry withAcl(List<ACL> changed) {
+            return new Entry(preview, size, version, owner, kind, words(changed));
+        }
+
+        private static String words(List<ACL> acl) {
+            return acl.equals(ZooDefs.Ids.OPEN_ACL_UNSAFE)
+                    ? ""
+                    : acl.stream().map(Entry::words).collect(Collectors.joining(", "));
+        }
+
+        private static String words(ACL rule) {
+            Id id = rule.getId();
+            String who = id.getScheme().equals("digest") ? id.getId().replaceFirst(":.*", "") : id.getId();
+            return id.getScheme() + ":" + who + ":" + ZKUtil.getPermString(rule.getPerms());
         }
     }
 
@@ -116,20 +156,23 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
         switch (type) {
             case OpCode.create, OpCode.create2 -> {
                 CreateTxn txn = TxnLog.read(body, new CreateTxn());
-                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, txn.getEphemeral() ? session : 0));
+                znodes.put(txn.getPath(), Entry.of(txn.getData(), txn.getEphemeral() ? session : 0, "", txn.getAcl()));
             }
             case OpCode.createContainer -> {
                 CreateContainerTxn txn = TxnLog.read(body, new CreateContainerTxn());
-                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, 0));
+                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, Entry.CONTAINER, txn.getAcl()));
             }
             case OpCode.createTTL -> {
                 CreateTTLTxn txn = TxnLog.read(body, new CreateTTLTxn());
-                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, 0));
+                znodes.put(txn.getPath(), Entry.of(txn.getData(), 0, Entry.ttl(txn.getTtl()), txn.getAcl()));
             }
             case OpCode.setData -> {
                 SetDataTxn txn = TxnLog.read(body, new SetDataTxn());
-                znodes.computeIfPresent(
-                        txn.getPath(), (path, old) -> Entry.of(txn.getData(), txn.getVersion(), old.owner()));
+                znodes.computeIfPresent(txn.getPath(), (path, old) -> old.withData(txn.getData(), txn.getVersion()));
+            }
+            case OpCode.setACL -> {
+                SetACLTxn txn = TxnLog.read(body, new SetACLTxn());
+                znodes.computeIfPresent(txn.getPath(), (path, old) -> old.withAcl(txn.getAcl()));
             }
             case OpCode.delete, OpCode.deleteContainer ->
                 znodes.remove(TxnLog.read(body, new DeleteTxn()).getPath());

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
@@ -30,6 +34,7 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.observe.ControllerReign;
 import quorumbook.labs.observe.FourLetterWords;
@@ -39,7 +44,9 @@ import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.SessionEnd;
 import quorumbook.labs.observe.SessionSight;
 import quorumbook.labs.observe.Stored;
+import quorumbook.labs.observe.StoredTree;
 import quorumbook.labs.observe.Watches;
+import quorumbook.labs.observe.Zxid;
 
 /** What real servers tell about sessions, watches and replicas. */
 class SightsIT {
@@ -68,6 +75,46 @@ class SightsIT {
             client.getChildren("/app", true);
             assertThat(Watches.onChildren(server, watchers(server), PATIENCE)).isEqualTo(1);
         }
+    }
+
+    @Test
+    void kindsAndAclsAreReadFromTheLogAndFromASnapshot() throws Exception {
+        try (Servers servers = Servers.of(Ensemble.standalone())) {
+            Cluster cluster = servers.cluster();
+            try (ZooKeeper client = new ZooKeeper(cluster.connectString(), 10_000, event -> {})) {
+                assertThat(Eventually.holds(PATIENCE, () -> client.getState().isConnected()))
+                        .isTrue();
+                client.create("/jobs", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
+                client.create("/token", null, Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, null, 600_000);
+                client.create("/vault", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.setData("/vault", "key".getBytes(UTF_8), 0);
+                client.setACL(
+                        "/vault",
+                        new ArrayList<>(List.of(new ACL(Perms.READ | Perms.WRITE, new Id("digest", "ops:hash")))),
+                        0);
+            }
+            Map<String, StoredTree.Entry> expected = Map.of(
+                    "/jobs", new StoredTree.Entry("", 0, 0, 0, "container", ""),
+                    "/token", new StoredTree.Entry("", 0, 0, 0, "TTL 600000 ms", "world:anyone:r"),
+                    "/vault", new StoredTree.Entry("key", 3, 1, 0, "", "digest:ops:rw"));
+            assertThat(storedTree(cluster, "")).containsAllEntriesOf(expected);
+
+            cluster.restart(NodeId.zk(1));
+            cluster.awaitReady(PATIENCE, Progress.silent());
+            assertThat(storedTree(cluster, "snapshot.")).containsAllEntriesOf(expected);
+        }
+    }
+
+    private static Map<String, StoredTree.Entry> storedTree(Cluster cluster, String filePrefix) {
+        List<String> files = cluster.serverLog(NodeId.zk(1)).stream()
+                .flatMap(line -> StoredTree.fileNamedIn(line).stream())
+                .filter(file -> file.startsWith(filePrefix))
+                .distinct()
+                .toList();
+        return StoredTree.read(
+                        files, file -> cluster.dataFile(NodeId.zk(1), "version-2/" + file), Zxid.of(Integer.MAX_VALUE))
+                .orElseThrow()
+                .znodes();
     }
 
     private static Map<NodeId, String> watchers(Map<NodeId, Endpoint> server) {

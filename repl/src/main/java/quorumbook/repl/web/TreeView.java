@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.observe.StoredTree;
 
 /**
- * The znode tree with its ephemeral owners and watches.
+ * The znode tree with its kinds of znodes, ACLs and watches.
  *
  * @param notes where the tree was read, and the watches that have no row
  */
@@ -20,7 +20,14 @@ public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> not
 
     /** Each text is empty if the znode has no such thing. */
     public record Line(
-            int depth, String name, String data, String version, String owner, String watchers, String more) {}
+            int depth,
+            String name,
+            String data,
+            String version,
+            String kind,
+            String acl,
+            String watchers,
+            String more) {}
 
     static TreeView of(ClusterState state, Ages ages, Set<Long> learnerSessions) {
         ZnodeTree tree = state.tree()
@@ -54,7 +61,8 @@ public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> not
                 DisplayText.of(znode.preview(), StoredTree.PREVIEW_BYTES)
                         + (znode.size() > StoredTree.PREVIEW_BYTES ? "… (" + znode.size() + " bytes)" : ""),
                 znode.version() > 0 ? "v" + znode.version() : "",
-                znode.owner() == 0 ? "" : "ephemeral, owner " + session(znode.owner(), learnerSessions),
+                znode.owner() == 0 ? znode.kind() : "ephemeral, owner " + session(znode.owner(), learnerSessions),
+                DisplayText.of(znode.acl(), 2 * MAX_NAME),
                 watchers.map(each -> watchers(each, learnerSessions)).orElse(""),
                 row.hiddenChildren() == 0
                         ? ""

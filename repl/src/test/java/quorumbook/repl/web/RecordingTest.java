@@ -189,14 +189,14 @@ class RecordingTest {
     void znodeNamesAndDataStayTextBesideTheirOwnersAndWatches() {
         observe(0, 1, Role.LEADER);
         SortedMap<String, StoredTree.Entry> znodes = new TreeMap<>(Map.of(
-                "/", new StoredTree.Entry("", 0, 0, 0),
+                "/", new StoredTree.Entry("", 0, 0, 0, "container", "digest:<b>:r"),
                 "/<img src=x>", new StoredTree.Entry("<script>\n\u001b", 10, 2, 0x77)));
         recording.treeRead(ZnodeTree.of("", znodes), START, ZnodeTree.changes(Map.of(), znodes.tailMap("/<")));
         recording.watchesRead(WatchList.of(List.of("/<img src=x>\n\t0x88\n/missing\n\t0x77\n"), 2), START);
 
         assertThat(Templates.render("web/stage.jte", stage(0, StageView.Mode.LIVE)))
                 .contains("/&lt;img src=x&gt; created", "&lt;script&gt;↵\uFFFD", "owner 0x77 (you)", "watched by 0x88")
-                .contains("/missing is not in this tree", "2 child watches")
+                .contains(">container<", "ACL digest:&lt;b&gt;:r", "/missing is not in this tree", "2 child watches")
                 .doesNotContain("<img", "<script");
     }
 
