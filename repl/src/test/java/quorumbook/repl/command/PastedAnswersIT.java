@@ -19,11 +19,23 @@ import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.Languages;
 
 /** A right answer passes when it is pasted, and so does the file that {@code /submit} then writes. */
-@Tag("smoke")
 class PastedAnswersIT extends AtADesk {
-    static List<String> answers() throws IOException {
+    /** Each check of this exercise injects faults and takes seconds, so the smoke test has one of its answers. */
+    private static final String WITH_FAULTS = "zookeeper/compare-and-set";
+
+    private static final String IN_A_CLASS = WITH_FAULTS + "/answer-in-a-class.jsh";
+
+    static Stream<String> quickAnswers() throws IOException {
+        return Stream.concat(answers("zookeeper/tree", "zookeeper/node-kinds").stream(), Stream.of(IN_A_CLASS));
+    }
+
+    static Stream<String> otherAnswers() throws IOException {
+        return answers(WITH_FAULTS).stream().filter(answer -> !answer.equals(IN_A_CLASS));
+    }
+
+    private static List<String> answers(String... exercises) throws IOException {
         List<String> answers = new ArrayList<>();
-        for (String exercise : List.of("zookeeper/tree", "zookeeper/node-kinds", "zookeeper/compare-and-set")) {
+        for (String exercise : exercises) {
             try (Stream<Path> files = Files.list(HOME.resolve("answers").resolve(exercise))) {
                 files.map(file -> exercise + "/" + file.getFileName())
                         .filter(name -> name.endsWith(".jsh"))
@@ -35,8 +47,19 @@ class PastedAnswersIT extends AtADesk {
     }
 
     @ParameterizedTest
-    @MethodSource("answers")
+    @MethodSource("quickAnswers")
+    @Tag("smoke")
     void passesAsAPasteAndAsItsSubmission(String answer) throws Exception {
+        assertPassesBothWays(answer);
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherAnswers")
+    void everyLayoutOfAProgramPassesBothWays(String answer) throws Exception {
+        assertPassesBothWays(answer);
+    }
+
+    private void assertPassesBothWays(String answer) throws Exception {
         LessonId exercise = LessonId.of(answer.substring(0, answer.lastIndexOf('/')));
         desk.open(exercise);
         dialogue.submitAll(
