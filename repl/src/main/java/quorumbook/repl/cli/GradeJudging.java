@@ -21,7 +21,10 @@ import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.terminal.ProgressScreen;
 
-/** The part of {@code grade} that gives each submission its receipt, on this machine or through a queue. Both return empty after Ctrl-C. */
+/**
+ * The part of {@code grade} that gives each submission its receipt, on this machine or through a queue. Both return empty
+ * after Ctrl-C.
+ */
 record GradeJudging(Program program, StoreLedger ledger, Results results, Path out, ProgressScreen screen) {
     /** So many submissions are worth the minute of a processor that class-data archives take. */
     static final int MANY = 50;

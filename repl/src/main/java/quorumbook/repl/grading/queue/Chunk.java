@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Splits a message that may exceed Kafka's record size. Each chunk begins with the message's id, its index, and the number of chunks. */
+/**
+ * Splits a message that may exceed Kafka's record size. Each chunk begins with the message's id, its index, and the number
+ * of chunks.
+ */
 public final class Chunk {
     static final int MAX_BYTES = 512 * 1024;
     private static final int HEADER = Long.BYTES + 2 * Integer.BYTES;

@@ -45,7 +45,8 @@ public final class QueueAdmin implements AutoCloseable {
     private final String bootstrap;
 
     /**
-     * How far the share group has come, as the broker last stored it. A job is finished when it is accepted, rejected or out of deliveries.
+     * How far the share group has come, as the broker last stored it. A job is finished when it is accepted, rejected or out
+     * of deliveries.
      *
      * @param finishedBelow all jobs with a lower offset are finished. It lags behind by one acknowledgement.
      * @param unfinished the number of the others that are not
@@ -72,7 +73,10 @@ public final class QueueAdmin implements AutoCloseable {
         return parse(await(admin.listTopics().names()), RunTopics.JOBS_PREFIX);
     }
 
-    /** The runs that have a topic of results. On a cluster that creates topics on demand, a late worker can bring back that of a run that is over. */
+    /**
+     * The runs that have a topic of results. On a cluster that creates topics on demand, a late worker can bring back that
+     * of a run that is over.
+     */
     public List<RunTopics> runsWithResults() throws InterruptedException {
         return parse(await(admin.listTopics().names()), RunTopics.RESULTS_PREFIX);
     }

@@ -9,7 +9,8 @@ import org.apache.kafka.common.TopicPartition;
 import quorumbook.repl.file.Sha256;
 
 /**
- * The two topics of one start of {@code grade --queue}. Their names say all that a worker needs to choose a run, so listing the topics finds the runs.
+ * The two topics of one start of {@code grade --queue}. Their names say all that a worker needs to choose a run, so listing
+ * the topics finds the runs.
  *
  * @param folder identifies the output folder, so that a resumed run finds the topics of a killed one
  * @param started in milliseconds since the epoch

@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * A worker's heartbeat, for the coordinator's progress display. Workers of other versions send it too, so fields may only be added, as optional ones.
+ * A worker's heartbeat, for the coordinator's progress display. Workers of other versions send it too, so fields may only be
+ * added, as optional ones.
  *
  * @param slots how many jobs it judges at once; 0 if it is leaving or refuses the run
  * @param jobs the ids of the jobs that it holds

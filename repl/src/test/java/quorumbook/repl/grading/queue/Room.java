@@ -32,7 +32,10 @@ final class Room implements AutoCloseable {
                 before + Files.readString(GradeProcess.home().resolve("answers/zookeeper/tree/" + answer + ".jsh")));
     }
 
-    /** Ana's and Dora's answers are right, and Cy's is wrong. Ben's is right, and waits in the middle until {@link #openGate}. */
+    /**
+     * Ana's and Dora's answers are right, and Cy's is wrong. Ben's is right, and waits in the middle until {@link
+     * #openGate}.
+     */
     void handInClass() throws IOException {
         Files.createDirectories(folder.resolve("starts"));
         handIn("ana", "answer", "");

@@ -8,7 +8,8 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueAdmin;
 
 /**
- * Finds the jobs that have used up their deliveries, which Kafka tells nobody. A worker stores its result before it accepts a job, so a job that the share group has finished and that has no result will never get one. For one thread.
+ * Finds the jobs that have used up their deliveries, which Kafka tells nobody. A worker stores its result before it accepts
+ * a job, so a job that the share group has finished and that has no result will never get one. For one thread.
  */
 final class Exhaustion {
     private final Map<String, Long> offsets;

@@ -13,7 +13,10 @@ import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueAdmin;
 import quorumbook.repl.grading.queue.RunTopics;
 
-/** One pair of topics: publishes the pending jobs, and collects results until none is pending or the topics are of no more use. */
+/**
+ * One pair of topics: publishes the pending jobs, and collects results until none is pending or the topics are of no more
+ * use.
+ */
 final class Round {
     private static final Duration TICK = Duration.ofSeconds(1);
 

@@ -14,7 +14,10 @@ import quorumbook.repl.grading.queue.JobResult;
 import quorumbook.repl.grading.queue.WorkerStatus;
 import quorumbook.repl.grading.result.Engine;
 
-/** The workers that the coordinator has heard from. It decides nothing about jobs, which the share group assigns. For one thread. */
+/**
+ * The workers that the coordinator has heard from. It decides nothing about jobs, which the share group assigns. For one
+ * thread.
+ */
 public final class WorkerTable {
     /** After so long without a status, a worker counts as gone. */
     static final Duration SILENCE = WorkerStatus.INTERVAL.multipliedBy(4);

@@ -5,7 +5,8 @@ import java.util.Map;
 import quorumbook.labs.cluster.config.StandaloneFiles;
 
 /**
- * The embedded broker's configuration. All listeners need TLS and a password, those on loopback too, since a machine may have other users.
+ * The embedded broker's configuration. All listeners need TLS and a password, those on loopback too, since a machine may
+ * have other users.
  *
  * @param listen where workers connect, as {@code host:port}
  * @param advertised what they are told to connect to

@@ -13,7 +13,8 @@ import quorumbook.repl.http.Secrets;
 import quorumbook.repl.tls.ServerIdentity;
 
 /**
- * The embedded broker's certificate and the workers' password. They are kept between runs, so that a worker's file has to be copied only once.
+ * The embedded broker's certificate and the workers' password. They are kept between runs, so that a worker's file has to be
+ * copied only once.
  *
  * @param folder only its owner can read it
  */

@@ -16,7 +16,8 @@ import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.RunTopics;
 
 /**
- * One member of the share group, which holds at most one job. After any {@link KafkaException} the job belongs to the group again, and this consumer must be closed. For one thread.
+ * One member of the share group, which holds at most one job. After any {@link KafkaException} the job belongs to the group
+ * again, and this consumer must be closed. For one thread.
  */
 final class JobConsumer implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);

@@ -23,7 +23,10 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Findings;
 import quorumbook.repl.grading.run.Tried;
 
-/** Takes one job after the other from one run. Each slot has its own consumer, since one that renews a job fetches no other (KAFKA-21760). */
+/**
+ * Takes one job after the other from one run. Each slot has its own consumer, since one that renews a job fetches no other
+ * (KAFKA-21760).
+ */
 final class Slot {
     private static final Logger LOG = LoggerFactory.getLogger(Slot.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -103,8 +106,7 @@ final class Slot {
     /** Returns whether the job is to be released; if not, its result is stored. */
     private boolean judge(Job job, JobConsumer consumer) throws InterruptedException {
         Tried tried = await(runner.judge(job), consumer);
-        // A worker that was suspended may have seen timeouts that are not the learner's fault. It has then lost its
-        // lock.
+        // Fails if this worker was suspended, and so may have seen timeouts that are not the learner's fault.
         consumer.renew();
         if (run.faults().shouldRelease(job, tried, consumer.deliveries())) {
             run.listener()
