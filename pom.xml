@@ -402,6 +402,8 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-classfile,-options,-try</arg>
                             <arg>-Werror</arg>
+                                <arg>-J-XX:+UseParallelGC</arg>
+                                <arg>-J-XX:TieredStopAtLevel=1</arg>
                             <arg>-Xdoclint:all,-missing</arg>
                             <!-- Indy concatenation spins lambda forms at start-up. -->
                             <arg>-XDstringConcat=inline</arg>
@@ -667,8 +669,9 @@
             <id>mutate-checks</id>
             <properties>
                 <it.tag>mutation</it.tag>
-                <!-- It only computes, and no server runs beside it, so the full JIT pays. -->
-                <tests.jvm></tests.jvm>
+                <!-- It only computes, and no server runs beside it, so the full JIT pays. That JIT would drop the message
+                     of a frequent exception, and the changed verdict text would count as a detected mutation. -->
+                <tests.jvm>-XX:-OmitStackTraceInFastThrow</tests.jvm>
             </properties>
         </profile>
         <profile>

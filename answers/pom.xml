@@ -69,6 +69,12 @@
                             <includes>
                                 <include>**/ChecksUnderAttack.java</include>
                             </includes>
+                            <properties>
+                                <configurationParameters>
+                                    junit.jupiter.execution.parallel.enabled=true
+                                    junit.jupiter.execution.parallel.mode.default=concurrent
+                                </configurationParameters>
+                            </properties>
                         </configuration>
                     </plugin>
                 </plugins>

@@ -2,41 +2,47 @@ package quorumbook.answers.attack;
 
 import java.util.BitSet;
 
-/** What each clause of an attacked check asks: it answers with the clause's own value, unless that one is taken out. */
+/** Overrides one clause of a mutated check, and records the values of all. Per thread, so that exercises run in parallel. */
 public final class Switch {
-    /** Where no clause is taken out. */
-    public static final int NONE = -1;
+    private static final int NONE = -1;
+    private static final ThreadLocal<Switch> CURRENT = ThreadLocal.withInitial(Switch::new);
 
-    private static int out = NONE;
-    private static boolean instead;
-    private static final BitSet TRUE = new BitSet();
-    private static final BitSet FALSE = new BitSet();
+    private final BitSet wereTrue = new BitSet();
+    private final BitSet wereFalse = new BitSet();
+    private int forcedClause = NONE;
+    private boolean forcedValue;
 
     private Switch() {}
 
-    /** Called by attacked checks. */
+    /** Called by mutated checks. */
     public static boolean of(int clause, boolean value) {
-        (value ? TRUE : FALSE).set(clause);
-        return clause == out ? instead : value;
+        Switch current = CURRENT.get();
+        current.clauses(value).set(clause);
+        return clause == current.forcedClause ? current.forcedValue : value;
     }
 
-    /** Takes a clause out: it is always {@code value} from now on. */
+    /** Forces a clause to {@code value} until {@link #putBack()}. */
     static void take(int clause, boolean value) {
-        out = clause;
-        instead = value;
+        Switch current = CURRENT.get();
+        current.forcedClause = clause;
+        current.forcedValue = value;
     }
 
     static void putBack() {
-        out = NONE;
+        CURRENT.get().forcedClause = NONE;
     }
 
     static void forget() {
-        TRUE.clear();
-        FALSE.clear();
+        CURRENT.get().wereTrue.clear();
+        CURRENT.get().wereFalse.clear();
     }
 
-    /** Which clauses came out as {@code value} since {@link #forget()}. */
+    /** The clauses that had this value since {@link #forget()}. */
     static BitSet cameOut(boolean value) {
-        return (BitSet) (value ? TRUE : FALSE).clone();
+        return (BitSet) CURRENT.get().clauses(value).clone();
+    }
+
+    private BitSet clauses(boolean value) {
+        return value ? wereTrue : wereFalse;
     }
 }

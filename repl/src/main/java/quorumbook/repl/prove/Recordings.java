@@ -72,11 +72,16 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
         }
     }
 
+    /** The recording as it is stored, even if it is stale. */
+    public static Recording read(Answer answer) throws IOException {
+        return RecordingFormat.decode(Files.readAllBytes(answer.recordingFile()));
+    }
+
     /** Judges the answer's recording with today's checks, and compares the page with the approved one. */
     public ProofResult replay(Answer answer) {
         Recording recording;
         try {
-            recording = RecordingFormat.decode(Files.readAllBytes(answer.recordingFile()));
+            recording = read(answer);
         } catch (NoSuchFileException e) {
             return stale(answer, "There is no recording.");
         } catch (IOException e) {
