@@ -14,6 +14,7 @@ import quorumbook.answers.LiveTest.Kind;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.Recordings;
 
 /** Finds everything that runs on real servers and that {@code mvn verify} leaves out, with its estimated time. */
 final class LiveTests {
@@ -70,13 +71,13 @@ final class LiveTests {
         return Double.parseDouble(table.getProperty(kind + "." + name, table.getProperty(kind)));
     }
 
-    /** A stale recording counts as nothing: the replay has failed the build for it already. */
+    /** An unreadable recording counts as nothing: {@link ReplayTest} fails for it, and says how to renew it. */
     private static double recordedSeconds(Answer answer) {
-        return Answers.RECORDINGS
-                .replay(answer)
-                .run()
-                .map(run -> run.took().toMillis() / 1e3)
-                .orElse(0.0);
+        try {
+            return Recordings.read(answer).run().took().toMillis() / 1e3;
+        } catch (IOException e) {
+            return 0;
+        }
     }
 
     private static List<Path> platformTests() throws IOException {

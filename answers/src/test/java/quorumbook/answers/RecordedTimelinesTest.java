@@ -1,11 +1,9 @@
 package quorumbook.answers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -13,18 +11,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.history.History;
-import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.prove.Answer;
+import quorumbook.repl.prove.Recordings;
 import quorumbook.repl.terminal.look.Look;
 import quorumbook.repl.terminal.look.PageWriter;
 import quorumbook.repl.timeline.Break;
@@ -53,7 +49,7 @@ class RecordedTimelinesTest {
     }
 
     private static void check(Answer answer) throws IOException {
-        Report report = Report.of(answer.lab(), history(answer));
+        Report report = Report.of(answer.lab(), Recordings.read(answer).run().history());
         List<Break> breaks = report.judged().stream()
                 .map(each -> new Break(each.check().claim(), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())
@@ -123,14 +119,5 @@ class RecordedTimelinesTest {
                         .collect(Collectors.toMap(
                                 row -> Integer.valueOf(row.lead().get(0).text().strip()),
                                 row -> row.text().stream().map(Span::text).collect(Collectors.joining())));
-    }
-
-    /** Skips the recording's header: a stale recording is still a real history. */
-    private static History history(Answer answer) throws IOException {
-        try (InputStream gzip = new GZIPInputStream(Files.newInputStream(answer.recordingFile()))) {
-            String text = new String(gzip.readAllBytes(), UTF_8);
-            return HistoryFile.parse(answer.id(), text.substring(text.indexOf('\n') + 1))
-                    .history();
-        }
     }
 }
