@@ -557,6 +557,9 @@
         <profile>
             <!-- mvn package -Pdist: the archives of docs/installing.md, in target. -->
             <id>dist</id>
+            <properties>
+                <license-plugin.version>2.7.1</license-plugin.version>
+            </properties>
             <modules>
                 <module>repl/dist</module>
             </modules>
@@ -566,7 +569,7 @@
                         <!-- Lists each module's libraries with the licences that their POMs declare. -->
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>license-maven-plugin</artifactId>
-                        <version>2.7.1</version>
+                        <version>${license-plugin.version}</version>
                         <executions>
                             <execution>
                                 <phase>prepare-package</phase>

@@ -50,6 +50,24 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>unpack-standard-licences</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>unpack</goal>
+                        </goals>
+                        <configuration>
+                            <artifact>org.codehaus.mojo:license-maven-plugin:${license-plugin.version}</artifact>
+                            <includes>META-INF/licenses/**</includes>
+                            <outputDirectory>${project.build.directory}/standard</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-assembly-plugin</artifactId>
                 <version>3.8.0</version>
                 <configuration>
@@ -103,7 +121,8 @@
                             <target>
                                 <delete dir="${project.build.directory}/licenses"/>
                                 <exec executable="${java.home}/bin/java" dir="${root}" failonerror="true">
-                                    <arg line="repl/dist/CopyLicences.java repl/dist/target/licenses repl/target/app/lib"/>
+                                    <arg line="repl/dist/CopyLicences.java repl/dist/licences.txt repl/dist/target/standard/META-INF/licenses"/>
+                                    <arg line="repl/dist/target/licenses repl/target/app/lib"/>
                                     <arg line="labs/servers/zookeeper/target/lib labs/servers/kafka-4/target/lib labs/servers/kafka-3/target/lib"/>
                                 </exec>
                             </target>
