@@ -129,6 +129,10 @@ final class ClientConnection {
         OutputStream out = to.getOutputStream();
         for (Parcel parcel = queue.take(); !parcel.isEnd(); parcel = queue.take()) {
             gate.pass(parcel.nanos(), this::isOver);
+            if (over) {
+                // hangUp may not have closed the socket yet, and a held or delayed frame must not get through.
+                return;
+            }
             out.write(parcel.bytes());
         }
         if (to == client) {
