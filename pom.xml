@@ -402,8 +402,6 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-classfile,-options,-try</arg>
                             <arg>-Werror</arg>
-                                <arg>-J-XX:+UseParallelGC</arg>
-                                <arg>-J-XX:TieredStopAtLevel=1</arg>
                             <arg>-Xdoclint:all,-missing</arg>
                             <!-- Indy concatenation spins lambda forms at start-up. -->
                             <arg>-XDstringConcat=inline</arg>
@@ -707,6 +705,8 @@
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>-Werror</arg>
+                                <arg>-J-XX:+UseParallelGC</arg>
+                                <arg>-J-XX:TieredStopAtLevel=1</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
