@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,11 +18,14 @@ import java.util.Optional;
  * @param text without a byte order mark; line ends are as in the file
  */
 public record DecodedText(String text, Charset encoding) {
+    /** The size limit of a file that a person writes, such as a lesson, a syllabus or a rubric. */
+    public static final int MAX_FILE_BYTES = 1024 * 1024;
+
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /** @throws NotTextException as {@link #of} */
+    /** @throws NotTextException as {@link #of}, and if the file exceeds {@link #MAX_FILE_BYTES} */
     public static DecodedText read(Path file) throws IOException {
-        return of(Files.readAllBytes(file));
+        return of(LimitedInput.read(file, MAX_FILE_BYTES));
     }
 
     /** @throws NotTextException if the bytes are in no supported encoding, or in a format such as RTF or .docx */
@@ -44,6 +46,11 @@ public record DecodedText(String text, Charset encoding) {
             decoded = LegacyEncoding.decode(bytes);
         }
         return decoded.orElseThrow(() -> undecodable(bytes, expected));
+    }
+
+    /** The encoding of a zip's file names, which are given one to a line. It can decode all of them. */
+    public static Charset encodingOfFileNames(byte[] names) {
+        return strictly(names, UTF_8).isPresent() ? UTF_8 : LegacyEncoding.ofFileNames(names);
     }
 
     /** Whether the encoding was guessed from the content. UTF-8 and UTF-16 are recognised reliably. */

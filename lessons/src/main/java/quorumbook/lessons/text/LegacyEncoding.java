@@ -43,6 +43,14 @@ final class LegacyEncoding {
                 .or(() -> chinese);
     }
 
+    /** Windows writes the names in a zip in its OEM code page, which in Western Europe is 850 and not 1252. */
+    static Charset ofFileNames(byte[] names) {
+        return detected(names)
+                .or(() -> DecodedText.strictly(names, GB18030).filter(decoded -> looksChinese(decoded.text())))
+                .map(DecodedText::encoding)
+                .orElseGet(() -> Charset.forName("IBM850"));
+    }
+
     /** Reading such a file in another encoding would garble all of its valid characters. */
     private static boolean isDamagedUtf8(String text) {
         long invalid = text.chars().filter(each -> each == '\uFFFD').count();

@@ -2,7 +2,7 @@ package quorumbook.lessons.text;
 
 import java.nio.charset.CharacterCodingException;
 
-/** A file is not plain text in a supported encoding. The message never quotes the file's content. */
+/** A file is not plain text in a supported encoding and size. The message never quotes the file's content. */
 public final class NotTextException extends CharacterCodingException {
     private static final long serialVersionUID = 1L;
 

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.command.Measurements;
 import quorumbook.repl.command.Submission;
@@ -97,7 +98,8 @@ final class CheckCli implements Callable<Integer> {
         String name = file.map(Path::toString).orElse("standard input");
         try {
             int limit = SavedText.LARGEST_SUBMISSION;
-            byte[] bytes = file.isPresent() ? SavedText.bytes(file.get(), limit) : SavedText.bytes(System.in, limit);
+            byte[] bytes =
+                    file.isPresent() ? LimitedInput.read(file.get(), limit) : LimitedInput.read(System.in, limit);
             return SubmissionText.of(bytes, name);
         } catch (NotTextException e) {
             throw Usage.wrong(spec, e.about(name));

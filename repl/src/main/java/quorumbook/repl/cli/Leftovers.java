@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 
 /**
@@ -24,7 +25,7 @@ final class Leftovers {
                 .map(file -> folder.relativize(file).toString())
                 .collect(Collectors.toCollection(TreeSet::new));
         Path list = folder.resolve(LIST);
-        for (String name : Files.exists(list) ? Files.readAllLines(list) : List.<String>of()) {
+        for (String name : Files.exists(list) ? StoredFile.text(list).lines().toList() : List.<String>of()) {
             Path file = folder.resolve(name).normalize();
             boolean ours = file.startsWith(folder.normalize()) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
             if (ours && !now.contains(name)) {

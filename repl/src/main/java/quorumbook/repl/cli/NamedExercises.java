@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.store.Store;
 
 /** The exercises given with --exercise in any run for this output folder. They stay on the pages even if nobody handed them in. */
@@ -19,7 +20,7 @@ final class NamedExercises {
     static List<String> keep(Path out, Store store, List<String> named) throws IOException {
         Path file = out.resolve(FILE);
         Stream<String> earlier =
-                Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8).lines() : Stream.empty();
+                Files.exists(file) ? new String(StoredFile.bytes(file), UTF_8).lines() : Stream.empty();
         List<String> all = Stream.concat(earlier, named.stream())
                 .map(String::strip)
                 .filter(id -> !id.isEmpty())

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.store.Store;
@@ -33,7 +34,7 @@ record Remarks(Path file, List<String> lines) {
         List<String> lines = new ArrayList<>();
         if (Files.exists(file)) {
             // Not by the methods that refuse what is no UTF-8: a person may have written into it.
-            new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            new String(StoredFile.bytes(file), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> absent.contains(learner(line)))
                     .forEach(lines::add);

@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
-import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.command.Verdicts;
 import quorumbook.repl.course.CourseFolder;
@@ -124,8 +123,7 @@ final class ReplayCli implements Callable<Integer> {
     private static Optional<Report> judged(Receipt kept, Lab lab) throws IOException {
         return kept.history().isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Report.of(lab, HistoryFile.read(kept.history().get()).history()));
+                : Optional.of(Report.of(lab, Receipt.readHistory(kept.history().get())));
     }
 
     private Optional<Report> again(Receipt kept, Book book, Screen screen) throws InterruptedException {

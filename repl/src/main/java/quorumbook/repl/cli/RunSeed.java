@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.store.Store;
 
 /** The seed of a whole run, kept in its output folder: who goes on from there gives everybody the same values again. */
@@ -32,7 +33,7 @@ final class RunSeed {
     }
 
     private static long kept(Path file) throws IOException {
-        String text = Files.readString(file).strip();
+        String text = StoredFile.text(file).strip();
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {

@@ -34,12 +34,16 @@ final class EditCommand implements Command {
         return "write code in an editor, then run it";
     }
 
-    private String before(Desk desk, Words words) throws IOException, InterruptedException {
+    private String before(Desk desk, Words words) throws InterruptedException {
         if (words.isEmpty()) {
             return draft(desk);
         }
         Path file = words.path();
-        return Files.exists(file) ? SavedText.read(file) : starter(desk);
+        try {
+            return Files.exists(file) ? SavedText.read(file) : starter(desk);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Cannot read %s (%s).".formatted(file, e.getMessage()), e);
+        }
     }
 
     private static String starter(Desk desk) {

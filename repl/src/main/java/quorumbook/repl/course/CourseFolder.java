@@ -16,6 +16,9 @@ import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonException;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.LimitedInput;
+import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.file.Sha256;
 
 /**
@@ -106,9 +109,17 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
         for (Path file : files) {
             all.append(root.relativize(file).toString().replace('\\', '/'))
                     .append('\0')
-                    .append(Sha256.of(new String(Files.readAllBytes(file), UTF_8).replace("\r\n", "\n")));
+                    .append(Sha256.of(new String(bytes(file), UTF_8).replace("\r\n", "\n")));
         }
         return Sha256.of(all.toString());
+    }
+
+    private static byte[] bytes(Path file) throws IOException {
+        try {
+            return LimitedInput.read(file, DecodedText.MAX_FILE_BYTES);
+        } catch (NotTextException e) {
+            throw new CourseException(e.about(file.toString()), e);
+        }
     }
 
     public Optional<Lab> lab(LessonId id) {

@@ -14,6 +14,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.repl.file.StoredFile;
 
 /**
  * What the learner did, a line each, only ever appended: {@code time TAB kind TAB lesson TAB words}. A crash loses at most
@@ -73,7 +74,7 @@ public final class Journal {
         if (!Files.exists(file)) {
             return List.of();
         }
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        String text = new String(StoredFile.bytes(file), StandardCharsets.UTF_8);
         String whole = text.substring(0, text.lastIndexOf('\n') + 1);
         List<Entry> entries = new ArrayList<>();
         whole.lines().forEach(line -> Entry.parse(line).ifPresent(entries::add));

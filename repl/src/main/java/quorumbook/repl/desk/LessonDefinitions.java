@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
@@ -56,7 +57,7 @@ public final class LessonDefinitions {
     List<String> of(LessonId lesson) {
         if (!byLesson.containsKey(lesson) && file(lesson).filter(Files::exists).isPresent()) {
             try {
-                String text = Files.readString(file(lesson).orElseThrow());
+                String text = StoredFile.text(file(lesson).orElseThrow());
                 byLesson.put(lesson, new InputReader(languages::isUnfinished).split(text));
             } catch (IOException e) {
                 warn("Your Java definitions of this lesson cannot be read (%s).".formatted(e));

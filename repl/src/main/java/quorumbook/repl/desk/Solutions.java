@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 
 /** The submission with which each exercise passed last: a file for each, so that it can be handed in at any time. */
@@ -43,7 +44,7 @@ public final class Solutions {
     public Optional<String> of(LessonId exercise) throws IOException {
         Optional<String> remembered = Optional.ofNullable(unwritten.get(exercise));
         Optional<Path> file = folder.map(each -> file(each, exercise)).filter(Files::exists);
-        return remembered.isPresent() || file.isEmpty() ? remembered : Optional.of(Files.readString(file.get()));
+        return remembered.isPresent() || file.isEmpty() ? remembered : Optional.of(StoredFile.text(file.get()));
     }
 
     private static Path file(Path folder, LessonId exercise) {

@@ -1,10 +1,9 @@
 package quorumbook.repl.file;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
 
 /** Reads the files that people name, in any encoding that {@link DecodedText} supports and without a byte order mark. */
@@ -19,30 +18,14 @@ public final class SavedText {
         return DecodedText.of(bytes).text();
     }
 
-    /** @throws NotTextException if it is not plain text */
+    /** @throws NotTextException if it is not plain text, or exceeds {@link DecodedText#MAX_FILE_BYTES} */
     public static String read(Path file) throws IOException {
         return DecodedText.read(file).text();
     }
 
     /** @throws IOException also if the file is larger than that, or never ends */
     public static String read(Path file, int maxBytes) throws IOException {
-        return of(bytes(file, maxBytes));
-    }
-
-    /** @throws IOException also if the file is larger than that, or never ends */
-    public static byte[] bytes(Path file, int maxBytes) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return bytes(in, maxBytes);
-        }
-    }
-
-    /** Reads one byte more than allowed at most. */
-    public static byte[] bytes(InputStream in, int maxBytes) throws IOException {
-        byte[] bytes = in.readNBytes(maxBytes + 1);
-        if (bytes.length > maxBytes) {
-            throw new IOException("it is larger than " + maxBytes / 1024 + " KiB");
-        }
-        return bytes;
+        return of(LimitedInput.read(file, maxBytes));
     }
 
     /** The file that a person means by that name: {@code ~} is their home folder. */

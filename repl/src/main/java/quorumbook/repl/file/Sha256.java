@@ -1,6 +1,11 @@
 package quorumbook.repl.file;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -11,7 +16,7 @@ public final class Sha256 {
 
     /** In 64 hexadecimal digits, lower case. */
     public static String of(byte[] bytes) {
-        return HexFormat.of().formatHex(digest(bytes));
+        return HexFormat.of().formatHex(newDigest().digest(bytes));
     }
 
     /** In 64 hexadecimal digits, lower case. */
@@ -19,14 +24,23 @@ public final class Sha256 {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Its 32 bytes. */
-    public static byte[] digest(String text) {
-        return digest(text.getBytes(StandardCharsets.UTF_8));
+    /** The same for a file of any size. */
+    public static String ofFile(Path file) throws IOException {
+        MessageDigest digest = newDigest();
+        try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+            Files.copy(file, out);
+        }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
-    private static byte[] digest(byte[] bytes) {
+    /** Its 32 bytes. */
+    public static byte[] digest(String text) {
+        return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static MessageDigest newDigest() {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

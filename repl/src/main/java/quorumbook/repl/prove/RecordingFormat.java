@@ -14,6 +14,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.history.HistoryFormatException;
+import quorumbook.lessons.text.LimitedInput;
+import quorumbook.repl.file.StoredFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,7 +48,7 @@ final class RecordingFormat {
     /** @throws IOException unless all of it can be read: a part of a history could get another verdict */
     static Recording decode(byte[] bytes) throws IOException {
         try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-            String[] parts = new String(gzip.readAllBytes(), UTF_8).split("\n", 2);
+            String[] parts = new String(LimitedInput.read(gzip, StoredFile.MAX_BYTES), UTF_8).split("\n", 2);
             if (parts.length < 2 || JSON.readTree(parts[0]).path("recording").asInt(0) != VERSION) {
                 throw new IOException("it is not a recording of format " + VERSION);
             }

@@ -1,7 +1,6 @@
 package quorumbook.repl.prove;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.prove.ProofResult.Status;
 
@@ -74,7 +74,7 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
 
     /** The recording as it is stored, even if it is stale. */
     public static Recording read(Answer answer) throws IOException {
-        return RecordingFormat.decode(Files.readAllBytes(answer.recordingFile()));
+        return RecordingFormat.decode(StoredFile.bytes(answer.recordingFile()));
     }
 
     /** Judges the answer's recording with today's checks, and compares the page with the approved one. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import quorumbook.repl.file.StoredFile;
 
 /** The file of what was typed before: for this user's eyes only, and readable even if a crash cut a character in two. */
 record TypedBefore(Path file) {
@@ -22,7 +23,7 @@ record TypedBefore(Path file) {
                 // Another workbook that starts at the same moment was faster: the file is for both.
             }
         }
-        byte[] bytes = Files.readAllBytes(file);
+        byte[] bytes = StoredFile.bytes(file);
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
         } catch (CharacterCodingException e) {

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.Pipeline.OutputFile;
 
@@ -30,7 +31,7 @@ public interface ToolFiles {
 
         @Override
         public String read(String name) throws IOException {
-            return DecodedText.ofAnyFormat(SavedText.bytes(SavedText.path(name), MAX_MEGABYTES << 20))
+            return DecodedText.ofAnyFormat(LimitedInput.read(SavedText.path(name), MAX_MEGABYTES << 20))
                     .text();
         }
 

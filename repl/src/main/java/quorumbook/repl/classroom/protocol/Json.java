@@ -1,9 +1,9 @@
 package quorumbook.repl.classroom.protocol;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import quorumbook.repl.file.PrivateFiles;
+import quorumbook.repl.file.StoredFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -41,7 +41,7 @@ public final class Json {
 
     /** @throws IOException with a message that names the file */
     public static <T extends Record> T readFile(Path file, Class<T> type) throws IOException {
-        byte[] json = Files.readAllBytes(file);
+        byte[] json = StoredFile.bytes(file);
         try {
             JsonNode content = parse(json);
             int version = content.path("version").asInt(0);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.file.PrivateFiles;
+import quorumbook.repl.file.StoredFile;
 
 /** Writes submissions. The caller must not write two of the same learner at once. */
 record SubmissionStore(ClassFolder folder) {
@@ -20,7 +21,7 @@ record SubmissionStore(ClassFolder folder) {
         Path earlier = PrivateFiles.folder(folder.earlier()).resolve(learner.folder());
         Path file = own.resolve(exercise.id() + ".jsh");
         if (Files.exists(file)) {
-            byte[] before = Files.readAllBytes(file);
+            byte[] before = StoredFile.bytes(file);
             if (!Arrays.equals(before, submission)) {
                 requireSpace(size(own) + size(earlier) + submission.length);
                 PrivateFiles.write(nextVersion(earlier, exercise), before);

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import quorumbook.repl.file.StoredFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,7 +32,7 @@ public record Learners(Map<String, Identity> learners) {
     public static Learners in(Path out) {
         Path file = out.resolve(FILE);
         try {
-            return Files.exists(file) ? JSON.readValue(Files.readAllBytes(file), Learners.class) : NONE;
+            return Files.exists(file) ? JSON.readValue(StoredFile.bytes(file), Learners.class) : NONE;
         } catch (IOException | JacksonException e) {
             throw new IllegalArgumentException(
                     "Cannot read %s. Restore it from a backup, or delete it: verdicts stay, and names are read again from the submissions."

@@ -117,11 +117,14 @@ final class Submitters {
                 warnIfSmall(given, inside, openEach(given.path(), inside), besideOthers);
                 return true;
             }
+            if (given.kind() != Item.Kind.FILE || !Archives.isZip(given.name())) {
+                return false;
+            }
             // A zip in memory holds nothing that has to be closed, and its uploads are read after all paths were
             // searched.
-            List<Item> inside = given.kind() == Item.Kind.FILE && Archives.isZip(given.name())
-                    ? unwrapped(Zip.open(given.bytes(Zip.LARGEST)).root())
-                    : List.of();
+            Zip zip = Zip.open(given.bytes(Zip.LARGEST));
+            zip.names().remark(Names.shown(given.name())).ifPresent(remarks::add);
+            List<Item> inside = unwrapped(zip.root());
             if (openAsDownload(given.path(), inside)) {
                 return true;
             }

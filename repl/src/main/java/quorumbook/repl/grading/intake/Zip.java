@@ -31,11 +31,13 @@ final class Zip implements AutoCloseable {
     private static final int ENTRY = 46;
 
     private final ZipFile file;
+    private final ZipNames names;
     private final Branch root = new Branch("", "");
     private final List<String> odd = new ArrayList<>();
 
     private Zip(ZipFile file) {
         this.file = file;
+        this.names = ZipNames.of(Collections.list(file.getEntries()));
     }
 
     /** @throws Refusal if these bytes are no zip, or one that nobody would make by hand */
@@ -94,13 +96,17 @@ final class Zip implements AutoCloseable {
         return odd;
     }
 
+    ZipNames names() {
+        return names;
+    }
+
     Item root() {
         return root;
     }
 
     private void add(ZipArchiveEntry entry) {
         // Windows' own packer once wrote backslashes
-        String path = entry.getName().replace('\\', '/');
+        String path = names.name(entry).replace('\\', '/');
         List<String> steps = new ArrayList<>(List.of(path.split("/", -1)));
         steps.removeIf(step -> step.equals("."));
         boolean folder = steps.size() > 1 && steps.get(steps.size() - 1).isEmpty();
@@ -112,7 +118,7 @@ final class Zip implements AutoCloseable {
                 || steps.contains("")
                 || steps.contains("..")
                 || steps.get(0).matches("[A-Za-z]:.*")) {
-            odd.add(Names.shown(entry.getName()));
+            odd.add(Names.shown(names.name(entry)));
             return;
         }
         Branch branch = root;

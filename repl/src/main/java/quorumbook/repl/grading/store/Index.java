@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -67,7 +68,7 @@ final class Index {
         static Line of(Receipt receipt) throws IOException {
             return of(
                     receipt.result(),
-                    Sha256.of(Files.readAllBytes(receipt.folder().resolve(Manifest.FILE))));
+                    Sha256.of(StoredFile.bytes(receipt.folder().resolve(Manifest.FILE))));
         }
 
         static Line of(AttemptResult result, String sha256) {
@@ -96,7 +97,7 @@ final class Index {
     static Index open(Path file) throws IOException {
         Index index = new Index(file);
         if (Files.exists(file)) {
-            index.read(Files.readAllBytes(file));
+            index.read(StoredFile.bytes(file));
         }
         return index;
     }

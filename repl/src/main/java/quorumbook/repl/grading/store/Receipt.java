@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.store;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
 
@@ -59,8 +61,14 @@ public record Receipt(
         }
     }
 
+    /** Reads the file that {@link #history()} names, within the size limit of stored files. */
+    public static History readHistory(Path file) throws IOException {
+        return HistoryFile.parse(file.toString(), new String(StoredFile.bytes(file), StandardCharsets.UTF_8))
+                .history();
+    }
+
     private static Manifest manifest(Path folder) throws IOException {
-        return Manifest.parse(Files.readString(folder.resolve(Manifest.FILE)));
+        return Manifest.parse(StoredFile.text(folder.resolve(Manifest.FILE)));
     }
 
     private static Receipt read(Path folder, Manifest manifest) throws IOException {
@@ -71,7 +79,7 @@ public record Receipt(
             // only what was found in the folder is opened: a receipt may come from anybody, and name any file
             if (!there.remove(each.getKey())) {
                 changed.add(each.getKey() + " is missing");
-            } else if (!sum(folder.resolve(each.getKey())).equals(each.getValue())) {
+            } else if (!Sha256.ofFile(folder.resolve(each.getKey())).equals(each.getValue())) {
                 changed.add(each.getKey() + " was changed");
             }
         }
@@ -83,10 +91,10 @@ public record Receipt(
         if (!manifest.files().containsKey(Manifest.RESULT)) {
             throw changed(folder, Manifest.FILE + " names no " + Manifest.RESULT);
         }
-        AttemptResult result = ResultJson.read(Files.readString(folder.resolve(Manifest.RESULT)));
+        AttemptResult result = ResultJson.read(StoredFile.text(folder.resolve(Manifest.RESULT)));
         Optional<String> submission = Optional.empty();
         if (manifest.files().containsKey(Manifest.SUBMISSION)) {
-            submission = Optional.of(Files.readString(folder.resolve(Manifest.SUBMISSION)));
+            submission = Optional.of(StoredFile.text(folder.resolve(Manifest.SUBMISSION)));
         }
         if (!manifest.isOf(result) || !isOf(result, submission)) {
             throw changed(folder, Manifest.FILE + " was changed");
@@ -114,10 +122,6 @@ public record Receipt(
     private static StoreException changed(Path folder, String what) {
         return new StoreException(
                 "The receipt in " + folder + " is not as it was kept: " + what + ". Nothing is concluded from it.");
-    }
-
-    private static String sum(Path file) throws IOException {
-        return Sha256.of(Files.readAllBytes(file));
     }
 
     /** All that is below the folder and is no folder, links as such left out: what they lead to is not in it. */
@@ -151,7 +155,7 @@ public record Receipt(
         }
         SortedMap<String, String> sums = new TreeMap<>();
         for (String file : files(folder)) {
-            sums.put(file, sum(folder.resolve(file)));
+            sums.put(file, Sha256.ofFile(folder.resolve(file)));
         }
         String text = Manifest.of(result, evidence.shape(), evidence.timeLimit(), sums)
                 .text();

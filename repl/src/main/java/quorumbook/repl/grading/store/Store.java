@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
@@ -182,7 +183,7 @@ public final class Store implements AutoCloseable {
     private AttemptResult result(Kept attempt) {
         Path receipt = out.resolve(attempt.line().receipt());
         try {
-            return ResultJson.read(Files.readString(receipt.resolve(Manifest.RESULT)));
+            return ResultJson.read(StoredFile.text(receipt.resolve(Manifest.RESULT)));
         } catch (IOException e) {
             throw new UncheckedIOException("A result that was kept can no longer be read: " + Disk.why(e), e);
         }

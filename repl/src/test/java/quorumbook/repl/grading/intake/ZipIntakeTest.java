@@ -14,6 +14,8 @@ import java.util.Random;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ZipIntakeTest {
     private static final String TREE = "zookeeper/tree";
@@ -189,6 +191,27 @@ class ZipIntakeTest {
                     .as("trial %d", trial)
                     .isIn(Optional.empty(), Optional.of(Handed.Text.of(ANSWER.repeat(20))));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GBK, false, 张三 李四 王五, true",
+        "GBK, false, 郑伟 王喆 李玥 陈錦, true",
+        "GBK, false, 张三 李四 王五 赵六 孙七 周八 吴九 郑十, true",
+        "IBM850, false, Müller Möller José, true",
+        "IBM866, true, Иван Анна, false",
+        "UTF-8, false, 张三 Müller, false"
+    })
+    void learnersKeepTheirNamesInEveryEncoding(String encoding, boolean alsoInUnicode, String names, boolean guessed)
+            throws IOException {
+        Zips zip = Zips.zip().namedIn(encoding, alsoInUnicode);
+        List<String> learners = List.of(names.split(" "));
+        learners.forEach(name -> zip.with(name + "/tree.jsh", ANSWER));
+
+        Intakes found = Intakes.of(List.of(zip.at(temp.resolve("class.zip"))), EXERCISES, EXERCISES, Earlier.NOBODY);
+
+        assertThat(found.learners()).extracting(Intake::learner).containsExactlyInAnyOrderElementsOf(learners);
+        assertThat(found.remarks().toString().contains("are not UTF-8")).isEqualTo(guessed);
     }
 
     private static int directoryOf(byte[] zip) {

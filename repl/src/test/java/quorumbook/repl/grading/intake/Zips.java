@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream.UnicodeExtraFieldPolicy;
 
 /** Zips as learners make them, and as nobody should. */
 final class Zips {
@@ -21,6 +22,14 @@ final class Zips {
 
     static Zips zip() {
         return new Zips();
+    }
+
+    /** Without the flag that says that names are UTF-8. */
+    Zips namedIn(String encoding, boolean alsoInUnicode) {
+        zip.setEncoding(encoding);
+        zip.setUseLanguageEncodingFlag(false);
+        zip.setCreateUnicodeExtraFields(alsoInUnicode ? UnicodeExtraFieldPolicy.ALWAYS : UnicodeExtraFieldPolicy.NEVER);
+        return this;
     }
 
     Zips with(String name, String text) {

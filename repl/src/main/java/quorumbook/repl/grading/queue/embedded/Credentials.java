@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import quorumbook.repl.file.PrivateFiles;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.http.Secrets;
 import quorumbook.repl.tls.ServerIdentity;
 
@@ -39,7 +40,7 @@ record Credentials(Path folder, String keyStorePassword, String workerPassword, 
         if (!Files.exists(file)) {
             PrivateFiles.write(file, Secrets.create().getBytes(UTF_8));
         }
-        String secret = Files.readString(file).strip();
+        String secret = StoredFile.text(file).strip();
         if (!secret.matches("[\\w-]{16,}")) {
             throw new IOException(file + " does not hold a generated password");
         }

@@ -1,0 +1,55 @@
+package quorumbook.repl.grading.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import org.apache.commons.compress.archivers.zip.UnicodePathExtraField;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import quorumbook.lessons.text.DecodedText;
+
+/**
+ * Decodes the names of a zip's entries.
+ *
+ * @param encoding of the names that the zip does not give in Unicode
+ */
+record ZipNames(Charset encoding) {
+    /** Guesses from all names together, because a single GBK name can be valid UTF-8 too. */
+    static ZipNames of(List<ZipArchiveEntry> entries) {
+        ByteArrayOutputStream names = new ByteArrayOutputStream();
+        for (ZipArchiveEntry entry : entries) {
+            if (unicodeName(entry).isEmpty()) {
+                names.writeBytes(entry.getRawName());
+                names.write('\n');
+            }
+        }
+        return new ZipNames(DecodedText.encodingOfFileNames(names.toByteArray()));
+    }
+
+    String name(ZipArchiveEntry entry) {
+        return unicodeName(entry).orElseGet(() -> new String(entry.getRawName(), encoding));
+    }
+
+    /** Present if the encoding is a guess. */
+    Optional<String> remark(String zip) {
+        return encoding.equals(UTF_8)
+                ? Optional.empty()
+                : Optional.of("The file names in %s are not UTF-8 and are read as %s.".formatted(zip, encoding));
+    }
+
+    private static Optional<String> unicodeName(ZipArchiveEntry entry) {
+        if (entry.getGeneralPurposeBit().usesUTF8ForNames()) {
+            return Optional.of(entry.getName());
+        }
+        // The library applies this field only when it reads the local headers, which Zip turns off.
+        CRC32 checksum = new CRC32();
+        checksum.update(entry.getRawName());
+        return entry.getExtraField(UnicodePathExtraField.UPATH_ID) instanceof UnicodePathExtraField field
+                        && field.getNameCRC32() == checksum.getValue()
+                ? Optional.of(new String(field.getUnicodeName(), UTF_8))
+                : Optional.empty();
+    }
+}
