@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.text.LimitedInput;
 import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.desk.Desk;
 import quorumbook.repl.desk.GraderLevel;
@@ -24,6 +25,7 @@ import quorumbook.repl.page.Span;
 final class SubmitCommand implements Command {
     private static final Path FOLDER = Path.of("submission");
     private static final String TO_CLASS = "--class";
+    private static final String REPLACE = "--replace";
 
     @Override
     public String name() {
@@ -47,11 +49,13 @@ final class SubmitCommand implements Command {
                 + "`, in the directory where you started Quorumbook. Each exercise gets one file, "
                 + "such as `zookeeper/tree.jsh`. An existing file with different content is kept as "
                 + "`tree.jsh.1`.\n\nAfter `/join`, `/submit --class` sends the same files to your teacher instead. Each says "
-                + "whether you opened `/answer`. You can hand in again; your teacher keeps the earlier version too.";
+                + "whether you opened `/answer`. You can hand in again; your teacher keeps the earlier version too.\n\n"
+                + "Work that has not passed `/check` replaces an earlier hand-in only if you add `--replace`.";
     }
 
     @Override
-    public Reply run(Desk desk, Words words) throws Exception {
+    public Reply run(Desk desk, Words arguments) throws Exception {
+        Words words = new Words(arguments.text().replaceAll("(^|\\s)" + REPLACE + "(?=\\s|$)", ""));
         boolean toClass = words.all().contains(TO_CLASS);
         if (toClass && words.all().size() > 1) {
             return Reply.refused("Type /submit --class for your class, or /submit FOLDER for a folder, but not both.");
@@ -62,9 +66,35 @@ final class SubmitCommand implements Command {
             desk.exercise(); // says what to do where there is none
             return Reply.refused("You have typed nothing in this attempt. Solve the exercise, then /submit writes it.");
         }
-        if (toClass) {
-            return handIn(desk, submissions);
+        LessonId open = desk.lesson().id();
+        String work = submissions.get(open);
+        boolean keepsEarlier = work != null
+                && !arguments.all().contains(REPLACE)
+                && solution(desk, open).isEmpty()
+                && (toClass ? desk.classroom().mayHaveHandedIn(open.toString()) : differs(file(folder, open), work));
+        if (keepsEarlier) {
+            submissions.remove(open);
         }
+        if (submissions.isEmpty()) {
+            return Reply.failed(notReplaced(open, words));
+        }
+        Reply reply = toClass ? handIn(desk, submissions) : writeAll(desk, folder, submissions);
+        return keepsEarlier ? Reply.failed(reply.page().then(notReplaced(open, words))) : reply;
+    }
+
+    private static Page notReplaced(LessonId exercise, Words target) {
+        return Page.writing()
+                .line(Span.warning(
+                        "This attempt at %s is not handed in. It has not passed /check, and could replace an earlier hand-in that is worth more."
+                                .formatted(exercise)))
+                .line(
+                        Span.plain("To hand it in anyway, type "),
+                        Span.code(("/submit " + target.text()).strip() + " " + REPLACE))
+                .done();
+    }
+
+    private static Reply writeAll(Desk desk, Path folder, Map<LessonId, String> submissions)
+            throws InterruptedException {
         Page.Writing page = Page.writing();
         for (Map.Entry<LessonId, String> each : submissions.entrySet()) {
             Path file = file(folder, each.getKey());
@@ -107,7 +137,7 @@ final class SubmitCommand implements Command {
     private static boolean hasNewerWork(Desk desk, Map<LessonId, String> submissions) throws InterruptedException {
         return typed(desk)
                 .filter(text ->
-                        !isSameWork(text, submissions.getOrDefault(desk.lesson().id(), "")))
+                        !isSameWork(text, submissions.getOrDefault(desk.lesson().id(), text)))
                 .isPresent();
     }
 
@@ -158,8 +188,7 @@ final class SubmitCommand implements Command {
 
     /** Nobody types an attempt twice for having tried the exercise once more. */
     private static Optional<Path> keepOlder(Path file, String submission) throws IOException {
-        if (!Files.isRegularFile(file)
-                || Arrays.equals(Files.readAllBytes(file), submission.getBytes(StandardCharsets.UTF_8))) {
+        if (!differs(file, submission)) {
             return Optional.empty();
         }
         int number = 1;
@@ -167,6 +196,16 @@ final class SubmitCommand implements Command {
             number++;
         }
         return Optional.of(Files.copy(file, numbered(file, number)));
+    }
+
+    /** Whether the file exists and may hold something else. */
+    private static boolean differs(Path file, String submission) {
+        byte[] bytes = submission.getBytes(StandardCharsets.UTF_8);
+        try {
+            return Files.isRegularFile(file) && !Arrays.equals(LimitedInput.read(file, bytes.length), bytes);
+        } catch (IOException longerOrUnreadable) {
+            return true;
+        }
     }
 
     private static Path numbered(Path file, int number) {

@@ -3,6 +3,8 @@ package quorumbook.repl.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.desk.Conversation.Turn;
@@ -53,5 +55,24 @@ class ClassroomCommandsTest extends AtADesk {
         assertThat(Dialogue.unattended(desk).submit("/join")).isEqualTo(Turn.FAILED);
 
         assertThat(screen.text()).contains("/join is not allowed in a submission");
+    }
+
+    @Test
+    void unsolvedWorkReplacesAHandInOnlyOnRequest() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            Path handedIn = teacher.submissions().resolve("Ana/zookeeper/tree.jsh");
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            dialogue.submit("/goto tree");
+            desk.typed("zk create /a");
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.DONE);
+            eventuallyContains(screen::text, "Handed in");
+            desk.typed("zk delete /a");
+
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.FAILED);
+            assertThat(handedIn).content().doesNotContain("delete");
+
+            assertThat(dialogue.submit("/submit --class --replace")).isEqualTo(Turn.DONE);
+            eventuallyContains(() -> Files.readString(handedIn), "delete");
+        }
     }
 }

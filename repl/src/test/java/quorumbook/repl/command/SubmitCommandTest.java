@@ -111,9 +111,9 @@ class SubmitCommandTest extends AtADesk {
         assertThat(names(place)).containsExactly("tree.jsh");
 
         type("zk create /b");
-        dialogue.submit("/submit " + folder);
+        dialogue.submit("/submit --replace " + folder);
         type("zk create /c");
-        dialogue.submit("/submit " + folder);
+        dialogue.submit("/submit " + folder + " --replace");
 
         assertThat(screen.text()).contains("the older one is now tree.jsh.1.", "the older one is now tree.jsh.2.");
         assertThat(names(place)).containsExactly("tree.jsh", "tree.jsh.1", "tree.jsh.2");
@@ -231,6 +231,21 @@ class SubmitCommandTest extends AtADesk {
         assertThat(new Words("~/a b.jsh").path()).isEqualTo(Path.of(System.getProperty("user.home"), "a b.jsh"));
         assertThat(new Words("~").path()).isEqualTo(Path.of(System.getProperty("user.home")));
         assertThat(new Words("a~/b").path()).isEqualTo(Path.of("a~/b"));
+    }
+
+    @Test
+    void onlySolvedWorkReplacesAnEarlierFileUnasked() throws Exception {
+        Path place = Files.createDirectories(folder.resolve("zookeeper"));
+        Path tree = Files.writeString(place.resolve("tree.jsh"), "earlier");
+        Path lock = Files.writeString(place.resolve("lock.jsh"), "earlier");
+        desk.solutions().keep(LessonId.of("zookeeper/lock"), "solved");
+        type("zk ls /");
+
+        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.FAILED);
+
+        assertThat(tree).hasContent("earlier");
+        assertThat(lock).hasContent("solved");
+        assertThat(screen.text()).contains("/submit " + folder + " --replace").doesNotContain("as it passed");
     }
 
     private void type(String line) {

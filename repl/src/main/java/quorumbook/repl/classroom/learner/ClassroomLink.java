@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -78,8 +79,14 @@ public final class ClassroomLink implements AutoCloseable {
                     .filter(each -> each.matches(invitation, name))
                     .findFirst()
                     .map(each -> each.joiningAt(invitation))
-                    .orElseGet(() ->
-                            new Membership(invitation.toString(), name, Secrets.create(), State.JOINING, 0, Map.of()));
+                    .orElseGet(() -> new Membership(
+                            invitation.toString(),
+                            name,
+                            Secrets.create(),
+                            State.JOINING,
+                            0,
+                            Map.of(),
+                            Optional.of(Set.of())));
             file.save(membership);
             joined = connect(membership);
             connection = latest.orElseThrow();
@@ -143,6 +150,12 @@ public final class ClassroomLink implements AutoCloseable {
     public Outcome lowerHand() throws InterruptedException {
         Connection connection = required();
         return await(connection, connection.lowerHand(), "Your hand is lowered as soon as it answers.");
+    }
+
+    /** Whether handing in that exercise could replace an earlier version. It needs no connection. */
+    public boolean mayHaveHandedIn(String exercise) {
+        String token = required().membership().token();
+        return file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
     }
 
     /** @param submissions the text of each, by the id of its exercise */

@@ -2,6 +2,9 @@ package quorumbook.repl.classroom.learner;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import quorumbook.repl.classroom.protocol.Invitation;
 
 /**
@@ -10,9 +13,16 @@ import quorumbook.repl.classroom.protocol.Invitation;
  * @param name as the learner typed it
  * @param lastMessage the id of the teacher's last message that was shown
  * @param outbox the submissions that the teacher's process has not acknowledged, by exercise
+ * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
  */
 record Membership(
-        String invitation, String name, String token, State state, int lastMessage, Map<String, String> outbox) {
+        String invitation,
+        String name,
+        String token,
+        State state,
+        int lastMessage,
+        Map<String, String> outbox,
+        Optional<Set<String>> handedIn) {
     Membership {
         invitation = Invitation.parse(invitation).toString();
         outbox = Map.copyOf(outbox);
@@ -30,27 +40,38 @@ record Membership(
     }
 
     Membership joiningAt(Invitation current) {
-        return new Membership(current.toString(), name, token, State.JOINING, lastMessage, outbox);
+        return new Membership(current.toString(), name, token, State.JOINING, lastMessage, outbox, handedIn);
     }
 
     Membership withState(State next) {
-        return new Membership(invitation, name, token, next, lastMessage, outbox);
+        return new Membership(invitation, name, token, next, lastMessage, outbox, handedIn);
     }
 
     Membership withLastMessage(int id) {
-        return new Membership(invitation, name, token, state, id, outbox);
+        return new Membership(invitation, name, token, state, id, outbox, handedIn);
     }
 
     Membership withQueued(Map<String, String> submissions) {
         Map<String, String> next = new HashMap<>(outbox);
         next.putAll(submissions);
-        return new Membership(invitation, name, token, state, lastMessage, next);
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn)
+                .withHandedIn(submissions.keySet());
+    }
+
+    Membership withHandedIn(Set<String> exercises) {
+        Set<String> all = new TreeSet<>(exercises);
+        handedIn.ifPresent(all::addAll);
+        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn.map(recorded -> all));
+    }
+
+    boolean mayHaveHandedIn(String exercise) {
+        return handedIn.map(all -> all.contains(exercise)).orElse(true);
     }
 
     /** A newer text that was queued meanwhile stays. */
     Membership withoutQueued(String exercise, String text) {
         Map<String, String> next = new HashMap<>(outbox);
         next.remove(exercise, text);
-        return new Membership(invitation, name, token, state, lastMessage, next);
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn);
     }
 }

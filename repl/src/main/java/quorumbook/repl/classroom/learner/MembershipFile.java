@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -66,7 +67,12 @@ final class MembershipFile {
     private static List<Membership> with(List<Membership> memberships, Membership latest) {
         List<Membership> next = new ArrayList<>(memberships);
         next.removeIf(each -> each.token().equals(latest.token()));
-        next.add(latest);
+        // Another workbook with the same membership may have handed in meanwhile.
+        next.add(latest.withHandedIn(memberships.stream()
+                .filter(each -> each.token().equals(latest.token()))
+                .findFirst()
+                .flatMap(Membership::handedIn)
+                .orElse(Set.of())));
         return next;
     }
 

@@ -175,4 +175,22 @@ class ClassroomLinkTest {
                         3,
                         Map.of(TREE, "zk ls /\n"));
     }
+
+    @Test
+    void handInsAreRememberedAndAFileWithoutThatRecordMayHaveAny() throws Exception {
+        join();
+        expect(link.handIn(Map.of(TREE, "work")), "Handed in");
+        link.close();
+        startWorkbook();
+        assertThat(link.mayHaveHandedIn(TREE)).isTrue();
+        assertThat(link.mayHaveHandedIn("kafka/acks")).isFalse();
+        link.close();
+
+        Files.writeString(file(), Files.readString(file()).replaceAll(",\\s*\"handedIn\"[^]]*]", ""));
+        startWorkbook();
+        expect(link.handIn(Map.of(TREE, "more work")), "Handed in");
+
+        assertThat(link.mayHaveHandedIn("kafka/acks")).isTrue();
+        assertThat(screen.text()).doesNotContain("not saved");
+    }
 }
