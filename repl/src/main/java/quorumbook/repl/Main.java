@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
@@ -26,6 +27,8 @@ public final class Main {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         // The JVM would exit with 1 for an uncaught error, and that code means that a check has failed.
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> crashed(failure));
+        // Exercises format names and addresses with %d, which gives other digits in an Arabic or Persian locale.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         System.exit(run(arguments));
     }
 

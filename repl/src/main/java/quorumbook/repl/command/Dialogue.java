@@ -104,6 +104,7 @@ public final class Dialogue implements Conversation {
         if (input.isBlank()) {
             return Turn.DONE;
         }
+        int interruptsBefore = interrupts.get();
         busy = Optional.of(Thread.currentThread());
         mode.web().commands().inputStarted(input.strip());
         try {
@@ -118,7 +119,12 @@ public final class Dialogue implements Conversation {
             desk.screen().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));
             return Turn.FAILED;
         } catch (Exception e) {
-            desk.screen().show(Page.of(Span.bad("That went wrong on our side: " + e + ". Please report it.")));
+            String message = "That went wrong on our side: " + e + ". Please report it.";
+            // Stopping an input at a limit can make its I/O throw. The limit then decides who is to blame.
+            if (interrupts.get() == interruptsBefore) {
+                desk.troubled(message);
+            }
+            desk.screen().show(Page.of(Span.bad(message)));
             return Turn.FAILED;
         } finally {
             busy = Optional.empty();

@@ -132,7 +132,7 @@ final class Results {
 
     private static Problem problem(Diag diag, String whole, int offset) {
         // "location: class" names a class of JShell's, which is nothing to the learner.
-        String message = diag.getMessage(Locale.getDefault())
+        String message = diag.getMessage(Locale.ROOT)
                 .lines()
                 .filter(line -> !line.strip().startsWith("location:"))
                 .collect(Collectors.joining("\n"));

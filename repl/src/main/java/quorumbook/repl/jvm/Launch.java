@@ -125,7 +125,8 @@ public record Launch(
         }
         // System.console() is null from 22 on as it was before.
         command.add("-Djdk.console=java.base");
-        command.addAll(List.of("-Dfile.encoding=UTF-8"));
+        // A learner's String.format and toUpperCase must give the same at home as on the grader's machine.
+        command.addAll(List.of("-Dfile.encoding=UTF-8", "-Duser.language=en", "-Duser.country=US"));
         return command;
     }
 }

@@ -3,12 +3,17 @@ package quorumbook.repl.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Conversation.Turn;
+import quorumbook.repl.desk.Desk;
+import quorumbook.repl.desk.Languages;
+import quorumbook.repl.page.Screen;
 
 /** What was typed and not done: by whose fault, whoever judges it must know. */
 class TroubleIT extends AtADesk {
@@ -27,6 +32,11 @@ class TroubleIT extends AtADesk {
     void whatMakesNoSenseAsThingsAreIsNoTroubleOfOurs() {
         failed("/start zk1");
         failed("/start zk9");
+        failed("/logs zk99999999999");
+        failed("zk set -v x /a b");
+        failed("zk ls / | grep -E '('");
+        failed("zk ls / > " + folder);
+        failed("class A extends A {}");
         failed("/predict no-question 5");
         assertThat(dialogue.submit("/stop zk1")).isEqualTo(Turn.DONE);
         failed("/predict after-delete 5");
@@ -53,6 +63,27 @@ class TroubleIT extends AtADesk {
         }
 
         assertThat(desk.trouble()).get().asString().isNotBlank();
+    }
+
+    @Test
+    void anExceptionOfOursIs() {
+        Screen broken = (Screen) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Screen.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("busy") && arguments[0].equals("looking at the servers")) {
+                        throw new IllegalStateException("a bug");
+                    }
+                    return method.invoke(screen, arguments);
+                });
+        desk.close();
+        desk = new Desk(
+                desk.book(), broken, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
+        dialogue = Dialogue.unattended(desk);
+        openAnExercise();
+
+        failed("/predict after-delete 5");
+
+        assertThat(screen.text()).contains("on our side");
+        assertThat(desk.trouble()).get().asString().contains("a bug");
     }
 
     private static void signal(String name, String process) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -233,5 +234,17 @@ final class LearnerJavaTest {
         java.connect(new Connections("", "", Map.of("name", "amber")));
         assertThat(shown("String amber = given(\"name\");")).containsExactly("amber ==> \"amber\"");
         assertThat(shown("given(\"nam\")").get(0)).contains("given are [name]");
+    }
+
+    @Test
+    void compilerMessagesDoNotDependOnTheLocale() {
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.SIMPLIFIED_CHINESE);
+        try {
+            assertThat(shown("import lombok.Data;")).anyMatch(line -> line.contains("The libraries here are"));
+            assertThat(shown("notDeclared()")).anyMatch(line -> line.contains("cannot find symbol"));
+        } finally {
+            Locale.setDefault(before);
+        }
     }
 }

@@ -1,13 +1,22 @@
 package quorumbook.repl.grading.run;
 
 import java.time.Duration;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Judges one paper at a time. If any check is unknown, it runs the paper once more on a new cluster. */
+/**
+ * Judges one paper at a time. If any check is unknown, it runs the paper once more on a new cluster. While an exercise that compares
+ * timings runs, the other judges wait.
+ */
 public final class PaperJudge implements AutoCloseable {
     /** From an empty cluster to a verdict, beside the submission's own time. */
     private static final Duration OVERHEAD = Duration.ofMinutes(10);
+
+    /** Shared by all jobs of this process. It is fair, so that a paper that must run alone gets its turn. */
+    private static final ReadWriteLock MACHINE = new ReentrantReadWriteLock(true);
 
     private final Results results;
     private final Seat seat;
@@ -31,8 +40,15 @@ public final class PaperJudge implements AutoCloseable {
 
     /** @throws InterruptedException also if the caller or the JVM began to stop meanwhile */
     public Tried judge(Paper paper) throws InterruptedException {
-        Tried first = attempt(paper, Seat.Ground.PROVED_CLEAN);
-        return first.isWhole() ? first : attempt(paper, Seat.Ground.FRESH).after(first);
+        // Also on the first try: a fail that another job's load has caused would not be tried again.
+        Lock turn = results.lab(paper).comparesTimings() ? MACHINE.writeLock() : MACHINE.readLock();
+        turn.lockInterruptibly();
+        try {
+            Tried first = attempt(paper, Seat.Ground.PROVED_CLEAN);
+            return first.isWhole() ? first : attempt(paper, Seat.Ground.FRESH).after(first);
+        } finally {
+            turn.unlock();
+        }
     }
 
     private Tried attempt(Paper paper, Seat.Ground ground) throws InterruptedException {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
@@ -33,7 +34,12 @@ public final class Results {
         this.clock = clock;
     }
 
-    AttemptResult judged(Paper paper, Examined examined, boolean again) {
+    Lab lab(Paper paper) {
+        return book.lab(paper.exercise()).orElseThrow();
+    }
+
+    /** The result of a try that came to a report. */
+    public AttemptResult judged(Paper paper, Examined examined, boolean again) {
         Report report = examined.report();
         Lesson lesson = book.lesson(paper.exercise())
                 .filledWith(report.history().given().values());
@@ -101,7 +107,7 @@ public final class Results {
                 trouble,
                 blame,
                 limits,
-                book.lab(paper.exercise()).orElseThrow().checks().size(),
+                lab(paper).checks().size(),
                 checks,
                 output,
                 again);

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -280,6 +283,38 @@ class GradingTest {
         assertThat(results).hasSize(5);
         assertThat(pretended.examined).first().isEqualTo("zookeeper/tree has-no-servers clean");
         assertThat(pretended.examined).last().isEqualTo("zookeeper/tree has-no-servers fresh");
+    }
+
+    @Test
+    void anExerciseThatComparesTimingsWaitsForOtherJobsAndKeepsNewOnesWaiting() throws Exception {
+        Thread running = judgeUntilBlocked(paper("ana", "hangs"));
+        pretended.hanging.await();
+        Thread timed = judgeUntilBlocked(Paper.of("ben", LessonId.of("kafka/throughput"), "unclear-once", 1));
+        Thread next = judgeUntilBlocked(paper("cy", "right"));
+        List<String> meanwhile = List.copyOf(pretended.examined);
+
+        running.interrupt();
+        timed.join();
+        next.join();
+
+        assertThat(meanwhile).containsExactly("zookeeper/tree hangs clean");
+        assertThat(pretended.examined)
+                .endsWith(
+                        "kafka/throughput unclear-once clean",
+                        "kafka/throughput unclear-once fresh",
+                        "zookeeper/tree right clean");
+    }
+
+    private Thread judgeUntilBlocked(Paper paper) throws InterruptedException {
+        Thread job = new Thread(new FutureTask<>(() -> {
+            try (PaperJudge judge = new PaperJudge(RESULTS, pretended::hire, Duration.ofMinutes(1), () -> false)) {
+                return judge.judge(paper);
+            }
+        }));
+        job.start();
+        assertThat(Eventually.holds(Duration.ofMinutes(1), () -> LockSupport.getBlocker(job) != null || !job.isAlive()))
+                .isTrue();
+        return job;
     }
 
     private List<AttemptResult> grade(int jobs, Paper... papers) throws Exception {
