@@ -106,7 +106,10 @@ final class Round {
                 }
             }
         }
-        return !isStalled() || republish("Workers are idle, but the queue delivers no jobs.");
+        return !isStalled()
+                || republish(
+                        "Workers are idle, but the queue delivers no jobs. With fewer than three brokers, set"
+                                + " share.coordinator.state.topic.replication.factor=1 and share.coordinator.state.topic.min.isr=1 on each broker.");
     }
 
     private boolean isStalled() {
