@@ -58,7 +58,7 @@ import quorumbook.repl.terminal.ProgressScreen;
             "With another --time, --sandbox or --seed, all is judged anew. Pages and tables",
             "show all that was graded into --out, also exercise by exercise.",
             "",
-            "Exit codes: 0 everything was judged, 2 something is unknown and wants a person,",
+            "Exit codes: 0 everything was judged, 2 points are open or a person must look,",
             "3 wrong usage, 4 trouble of the tool itself, such as servers that cannot be",
             "started, 130 stopped by Ctrl-C."
         })

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
-import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.grading.format.Format;
@@ -26,6 +25,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.VerdictTable;
+import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
@@ -33,7 +33,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
     /**
      * @param files those that a person would open, the page of the class first
      * @param notes what to know before a file is imported
-     * @param wantsAPerson whether the roster has left a submission unmatched or points open
+     * @param wantsAPerson whether a submission is unmatched or any points are open, also those of an earlier run
      */
     record Written(List<Path> files, List<String> notes, boolean wantsAPerson) {}
 
@@ -62,7 +62,11 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
             files.add(written.file());
             written.notes().forEach(note -> notes.add(format.name() + ": " + note));
         }
-        return new Written(files, notes, group.hasUnmatched() || grades.hasOpenBesides(results));
+        long open = grades.open();
+        if (open > 0) {
+            notes.add("Points are open in %d of the results; %s says why.".formatted(open, files.get(0)));
+        }
+        return new Written(files, notes, group.hasUnmatched() || open > 0);
     }
 
     private GradebookFormat.Exercises exercises(ClassInfo info) {
@@ -110,7 +114,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
 
     private static Optional<History> history(Path file) {
         try {
-            return Optional.of(HistoryFile.read(file).history());
+            return Optional.of(Receipt.readHistory(file));
         } catch (IOException e) {
             // A page without its timeline is better than no page.
             return Optional.empty();

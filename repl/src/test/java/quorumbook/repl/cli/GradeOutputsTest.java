@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.format.Case;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Learners;
@@ -133,6 +134,7 @@ class GradeOutputsTest {
                     .write(store.settle(List.of(tree, lock)), group.remarks());
 
             assertThat(written.wantsAPerson()).isFalse();
+            assertThat(written.notes()).anyMatch(note -> note.endsWith("with these maximums: zookeeper/tree 10.00."));
         }
 
         assertThat(out.resolve("index.html"))
@@ -156,6 +158,16 @@ class GradeOutputsTest {
         assertThat(GradeOutputs.known(temp.resolve("answers"))).isEmpty();
     }
 
+    @Test
+    void openPointsNeedAPersonBesideAFailAndInLaterRuns() throws IOException {
+        AttemptResult mixed = Case.MIXED.scored().get(0).result();
+
+        assertThat(grade(temp, List.of(mixed)).wantsAPerson()).isTrue();
+        GradeOutputs.Written later = grade(temp, TREE);
+        assertThat(later.wantsAPerson()).isTrue();
+        assertThat(later.notes()).singleElement().asString().startsWith("Points are open in 1 of the results");
+    }
+
     /** All files but receipts and the index, by their names. */
     @SafeVarargs
     private Map<String, String> graded(String name, List<AttemptResult>... runs) throws IOException {
@@ -176,12 +188,12 @@ class GradeOutputsTest {
         return files;
     }
 
-    private static void grade(Path out, List<AttemptResult> run) throws IOException {
+    private static GradeOutputs.Written grade(Path out, List<AttemptResult> run) throws IOException {
         try (Store store = Store.open(out)) {
             for (AttemptResult result : run) {
                 store.keep(result, Evidence.none(""));
             }
-            new GradeOutputs(
+            return new GradeOutputs(
                             out,
                             store,
                             Book.in(Path.of(System.getProperty("quorumbook.home"))),

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.repl.file.StoredFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -20,17 +20,27 @@ final class Before {
     /** No learner's folder can have this name: {@link FileName} begins none with a dot. */
     static final String FILE = ".submission_metadata.json";
 
-    private final Map<String, Score> scores;
+    private final List<Score> scores;
 
-    private Before(Map<String, Score> scores) {
-        this.scores = Collections.unmodifiableMap(new LinkedHashMap<>(scores));
+    private Before(List<Score> scores) {
+        this.scores = scores;
     }
 
-    /** What a test scored, and what it was worth then. */
-    record Score(BigDecimal earned, BigDecimal max) {}
+    /**
+     * What a test scored, and what it was worth then.
+     *
+     * @param check its id, or {@link Row#REST} if the results have none. Earlier releases wrote that for a carried-over score.
+     */
+    private record Score(String exercise, String check, String claim, BigDecimal earned, BigDecimal max) {
+        boolean isOf(Row row) {
+            return check.equals(Row.REST)
+                    ? Gradescope.testName(exercise, claim).equals(Gradescope.testName(exercise, row.claim()))
+                    : check.equals(row.id());
+        }
+    }
 
     static Before nothing() {
-        return new Before(Map.of());
+        return new Before(List.of());
     }
 
     /** What the copy in that folder says; nothing if there is none, or if it says nothing that we understand. */
@@ -40,7 +50,7 @@ final class Before {
             return nothing();
         }
         try {
-            JsonNode metadata = JsonText.MAPPER.readTree(Files.readAllBytes(file));
+            JsonNode metadata = JsonText.MAPPER.readTree(StoredFile.bytes(file));
             // Only the latest has results; an attempt that broke is none.
             List<JsonNode> valid = metadata.path("previous_submissions")
                     .valueStream()
@@ -54,32 +64,34 @@ final class Before {
         }
     }
 
-    private static Map<String, Score> scores(JsonNode submission) {
-        Map<String, Score> scores = new LinkedHashMap<>();
-        submission.path("results").path("tests").forEach(test -> {
-            if (test.path("name").isString() && test.path("score").isNumber()) {
+    private static List<Score> scores(JsonNode submission) {
+        List<Score> scores = new ArrayList<>();
+        for (JsonNode test : submission.path("results").path("tests")) {
+            String[] name = test.path("name").stringValue("").split(": ", 2);
+            if (name.length == 2 && test.path("score").isNumber()) {
                 BigDecimal earned = test.path("score").decimalValue().max(BigDecimal.ZERO);
-                scores.put(
-                        test.path("name").asString(),
-                        new Score(earned, test.path("max_score").decimalValue(earned)));
+                String check = test.path("extra_data").path("check").stringValue(Row.REST);
+                scores.add(new Score(
+                        name[0], check, name[1], earned, test.path("max_score").decimalValue(earned)));
             }
-        });
+        }
         return scores;
     }
 
-    /** What the test of that name last scored. */
-    Optional<BigDecimal> score(String test) {
-        return Optional.ofNullable(scores.get(test)).map(Score::earned);
+    /** What the row's check last scored. */
+    Optional<BigDecimal> score(String exercise, Row row) {
+        return of(exercise).filter(each -> each.isOf(row)).findFirst().map(Score::earned);
     }
 
-    /** The tests of an exercise, as rows that nobody could judge. */
-    List<Row> rows(String exercise) {
-        String beginning = exercise + ": ";
-        return scores.entrySet().stream()
-                .filter(each -> each.getKey().startsWith(beginning))
-                .map(each -> Row.unnamed(
-                        each.getKey().substring(beginning.length()),
-                        each.getValue().max()))
+    /** The tests of an exercise that are not among these rows, as rows that nobody could judge. */
+    List<Row> rowsBesides(String exercise, List<Row> rows) {
+        return of(exercise)
+                .filter(each -> rows.stream().noneMatch(each::isOf))
+                .map(each -> Row.unnamed(each.check(), each.claim(), each.max()))
                 .toList();
+    }
+
+    private Stream<Score> of(String exercise) {
+        return scores.stream().filter(each -> each.exercise().equals(exercise));
     }
 }

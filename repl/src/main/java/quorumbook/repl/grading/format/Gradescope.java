@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
@@ -72,23 +70,24 @@ final class Gradescope implements Format {
         BigDecimal room = each.points().open();
         int place = 0;
         for (Row row : rows(each, before)) {
-            String name = CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME);
+            String name = testName(each.result().exercise(), row.claim());
             Optional<BigDecimal> earlier = row.open() && room.signum() > 0
-                    ? before.score(name).map(row.max().min(room)::min)
+                    ? before.score(each.result().exercise(), row).map(row.max().min(room)::min)
                     : Optional.empty();
             room = room.subtract(earlier.orElse(BigDecimal.ZERO));
             tests.add(test(name, number + "." + ++place, each, row, earlier));
         }
     }
 
+    static String testName(String exercise, String claim) {
+        return CleanText.line(exercise + ": " + claim, LONGEST_NAME);
+    }
+
     /** Where the result does not name all checks, those that it leaves out are as the last submission has them. */
     private static List<Row> rows(Scored each, Before before) {
         List<Row> rows = new ArrayList<>(Row.of(each));
         if (rows.get(rows.size() - 1).isOpenRest()) {
-            Set<String> named = rows.stream().map(Row::claim).collect(Collectors.toSet());
-            before.rows(each.result().exercise()).stream()
-                    .filter(row -> !named.contains(row.claim()))
-                    .forEach(rows::add);
+            rows.addAll(before.rowsBesides(each.result().exercise(), rows));
         }
         return rows;
     }

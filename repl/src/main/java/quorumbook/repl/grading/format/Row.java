@@ -42,7 +42,7 @@ record Row(
         Points points = scored.points();
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
-            rows.add(of(result.checks().get(i), points.checks().get(i)));
+            rows.add(of(result, result.checks().get(i), points.checks().get(i)));
         }
         if (rows.isEmpty() || result.trouble().isPresent() || rows.size() < result.declared()) {
             rows.add(rest(result, points));
@@ -51,9 +51,9 @@ record Row(
     }
 
     /** One of the rest, of which no more is known than that it was there in an earlier run. */
-    static Row unnamed(String claim, BigDecimal max) {
+    static Row unnamed(String id, String claim, BigDecimal max) {
         String why = "not judged this time";
-        return new Row(REST, claim, Outcome.UNKNOWN, why, why, BigDecimal.ZERO.setScale(2), max, true);
+        return new Row(id, claim, Outcome.UNKNOWN, why, why, BigDecimal.ZERO.setScale(2), max, true);
     }
 
     /** Whether there were checks that the result does not name, and nobody is to blame for that. */
@@ -61,13 +61,13 @@ record Row(
         return open && id.equals(REST);
     }
 
-    private static Row of(CheckResult check, CheckPoints points) {
+    private static Row of(AttemptResult result, CheckResult check, CheckPoints points) {
         return new Row(
                 CleanText.line(check.id(), LONGEST_LINE),
                 CleanText.line(check.claim(), LONGEST_LINE),
                 check.verdict(),
-                CleanText.line(message(check), LONGEST_LINE),
-                CleanText.block(detail(check, points), LONGEST_TEXT),
+                CleanText.line(message(result, check), LONGEST_LINE),
+                CleanText.block(detail(result, check, points), LONGEST_TEXT),
                 points.earned(),
                 points.max(),
                 points.open());
@@ -93,17 +93,20 @@ record Row(
                 !charged);
     }
 
-    private static String message(CheckResult check) {
+    private static String message(AttemptResult result, CheckResult check) {
         return switch (check.verdict()) {
             case PASS -> "";
             case FAIL -> "expected " + check.expected() + ", but " + check.actual();
             case UNKNOWN -> "nobody can tell: " + check.why();
             case SKIPPED ->
-                "not run: " + check.needs().map(id -> "depends on '" + id + "'").orElse(check.why());
+                "not run: "
+                        + result.unmetPrerequisite(check)
+                                .map(needed -> "depends on '" + needed.id() + "'")
+                                .orElse(check.why());
         };
     }
 
-    private static String detail(CheckResult check, CheckPoints points) {
+    private static String detail(AttemptResult result, CheckResult check, CheckPoints points) {
         List<String> lines = new ArrayList<>();
         switch (check.verdict()) {
             case PASS -> add(lines, "", check.why());
@@ -118,7 +121,7 @@ record Row(
                 add(lines, "next: ", check.see());
                 lines.add("This is not the learner's doing; a person should look.");
             }
-            case SKIPPED -> lines.add(message(check));
+            case SKIPPED -> lines.add(message(result, check));
         }
         if (points.safety()) {
             lines.add(SAFETY);

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -35,12 +34,9 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
                 .toList();
     }
 
-    /** Whether matching the roster has left points open, besides those that are open in the judged results. */
-    public boolean hasOpenBesides(List<AttemptResult> judged) {
-        Set<String> attempts = judged.stream().map(AttemptResult::attempt).collect(Collectors.toSet());
-        return results().stream()
-                .anyMatch(each ->
-                        each.isForAPerson() && !attempts.contains(each.result().attempt()));
+    /** The number of results whose points are not final. */
+    public long open() {
+        return results().stream().filter(Scored::isForAPerson).count();
     }
 
     /** The name of each key. */

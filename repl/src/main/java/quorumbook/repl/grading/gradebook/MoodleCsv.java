@@ -74,11 +74,19 @@ final class MoodleCsv implements GradebookFormat {
                     current,
                     some -> SiteCsv.number(entry.pointsForASite(some))));
         }
-        return new Written(
-                SiteCsv.write(folder.resolve("gradebook.csv"), rows),
-                SiteCsv.notes(
-                        students,
-                        grades.entries().stream().filter(grades::isUnmatched).toList(),
-                        current));
+        List<String> notes = new ArrayList<>(SiteCsv.notes(
+                students, grades.entries().stream().filter(grades::isUnmatched).toList(), current));
+        notes.add(maximums(grades, current));
+        return new Written(SiteCsv.write(folder.resolve("gradebook.csv"), rows), notes);
+    }
+
+    /** The file has no place for them. */
+    private static String maximums(ClassGrades grades, List<String> exercises) {
+        List<String> columns = SiteCsv.row(
+                List.of(),
+                exercises,
+                some -> SiteCsv.heading(some) + " " + grades.max(some).toPlainString());
+        return "An item that the import creates has the maximum grade 100. Create the grade items first, with these maximums: %s."
+                .formatted(String.join(", ", columns));
     }
 }

@@ -40,7 +40,12 @@ final class SiteCsv {
     }
 
     static List<String> header(List<String> first, List<String> exercises) {
-        return row(first, exercises, some -> some.size() == 1 ? some.get(0) : TOTAL);
+        return row(first, exercises, SiteCsv::heading);
+    }
+
+    /** Of the column that holds the sum of these exercises. */
+    static String heading(List<String> exercises) {
+        return exercises.size() == 1 ? exercises.get(0) : TOTAL;
     }
 
     static String number(Optional<BigDecimal> points) {

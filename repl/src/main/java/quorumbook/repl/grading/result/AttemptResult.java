@@ -106,7 +106,15 @@ public record AttemptResult(
         return has(Outcome.SKIPPED) ? Outcome.UNKNOWN : Outcome.PASS;
     }
 
-    private boolean has(Outcome outcome) {
+    /** The check that this one needs, if there is one and it has not passed. */
+    public Optional<CheckResult> unmetPrerequisite(CheckResult check) {
+        return checks.stream()
+                .filter(each -> check.needs().equals(Optional.of(each.id())) && each.verdict() != Outcome.PASS)
+                .findFirst();
+    }
+
+    /** Whether any check has that verdict. */
+    public boolean has(Outcome outcome) {
         return checks.stream().anyMatch(check -> check.verdict() == outcome);
     }
 }

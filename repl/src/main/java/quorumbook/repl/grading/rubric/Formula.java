@@ -119,7 +119,7 @@ final class Formula {
         return all.min(most.subtract(earned));
     }
 
-    /** Whether nobody can tell what the check would have said; one that waits for a failed one is no such case. */
+    /** Whether nobody can tell what the check would have said; one that a failure kept from running is no such case. */
     private boolean isOpen(CheckResult check) {
         if (isCharged()) {
             return false;
@@ -127,19 +127,22 @@ final class Formula {
         return switch (check.verdict()) {
             case PASS, FAIL -> false;
             case UNKNOWN -> true;
-            case SKIPPED -> !waitsForAFail(check, new HashSet<>());
+            case SKIPPED -> !isSkippedForAFail(check, new HashSet<>());
         };
     }
 
-    private boolean waitsForAFail(CheckResult check, Set<String> seen) {
-        Optional<CheckResult> needed = check.needs()
-                .filter(seen::add)
-                .flatMap(id -> result.checks().stream()
-                        .filter(each -> each.id().equals(id))
-                        .findFirst());
-        return needed.filter(each -> each.verdict() == Outcome.FAIL
-                        || each.verdict() == Outcome.SKIPPED && waitsForAFail(each, seen))
-                .isPresent();
+    private boolean isSkippedForAFail(CheckResult check, Set<String> seen) {
+        Optional<CheckResult> unmet = result.unmetPrerequisite(check);
+        if (unmet.isEmpty()) {
+            // The trial ended early. The cause can be any check, also a later one, so an unknown one leaves it in
+            // doubt.
+            return result.has(Outcome.FAIL)
+                    && !result.has(Outcome.UNKNOWN)
+                    && result.trouble().isEmpty();
+        }
+        CheckResult needed = unmet.get();
+        return needed.verdict() == Outcome.FAIL
+                || needed.verdict() == Outcome.SKIPPED && seen.add(needed.id()) && isSkippedForAFail(needed, seen);
     }
 
     private boolean isCharged() {

@@ -180,6 +180,20 @@ class GradescopeTest {
                 .contains("\"score\" : 10.00");
     }
 
+    @Test
+    void aScoreIsFoundByItsCheckIdAfterRewordingAndAfterARunThatJudgedNothing() throws IOException {
+        before("""
+                {"previous_submissions": [{"results": {"tests": [
+                  {"name": "kafka/acks: older words", "score": 3, "extra_data": {"check": "nothing-lost"}},
+                  {"name": "kafka/acks: the claim in order", "score": 1, "extra_data": {"check": "the-whole-was-judged"}},
+                  {"name": "zookeeper/tree: older words", "score": 2, "extra_data": {"check": "in-order"}}]}}]}
+                """);
+
+        assertThat(results(Case.UNKNOWN).path("score").decimalValue()).isEqualByComparingTo("7.33");
+        assertThat(results(Case.OURS).at("/tests/1/extra_data/check").asString())
+                .isEqualTo("in-order");
+    }
+
     private JsonNode results(Case each) throws IOException {
         return JsonText.MAPPER.readTree(
                 Written.by("gradescope", folder, each.scored()).only("results.json"));

@@ -101,7 +101,7 @@ class GradebookFormatsTest {
                         .done());
 
         assertThat(grades().entries().get(2).points(List.of(TREE))).isEmpty();
-        assertThat(grades().hasOpenBesides(results)).isTrue();
+        assertThat(grades().open()).isPositive();
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.result.Outcome;
 
 class RubricTest {
     private static final Rubric PLAIN = Rubric.plain(Map.of());
@@ -181,6 +182,36 @@ class RubricTest {
                 assertThat(points.earned().add(points.open())).isLessThanOrEqualTo(points.max());
             }
         }
+    }
+
+    @Test
+    void checksThatALaterFailureKeptFromRunningAreNotOpen() {
+        Scored scored = Rubric.plain(Map.of())
+                .scored(Attempts.of(
+                        check("a", Outcome.PASS),
+                        waiting("b", "a"),
+                        waiting("c", "b"),
+                        check("d", Outcome.SKIPPED),
+                        check("e", Outcome.FAIL)));
+
+        assertThat(scored.isForAPerson()).isFalse();
+        assertThat(scored.points().earned()).isEqualByComparingTo("2");
+    }
+
+    @Test
+    void aSkippedCheckIsOpenUnlessOnlyAFailureCanExplainIt() {
+        Rubric rubric = Rubric.plain(Map.of());
+
+        assertThat(rubric.score(Attempts.of(check("a", Outcome.PASS), check("b", Outcome.SKIPPED)))
+                        .open())
+                .isEqualByComparingTo("5");
+        assertThat(rubric.score(Attempts.of(
+                                check("a", Outcome.FAIL),
+                                waiting("b", "a"),
+                                check("c", Outcome.SKIPPED),
+                                check("d", Outcome.UNKNOWN)))
+                        .open())
+                .isEqualByComparingTo("5");
     }
 
     private static Rubric rubric(String points, Map<String, Worth.Share> checks) {

@@ -1,5 +1,5 @@
-# Adds to results the tests of the exercises in $rest as the learner's last submission has them. They keep their names, so
-# that the next run finds them too. $metadata is what Gradescope tells of earlier submissions: only the latest has results.
+# Adds to results the tests of the exercises in $rest as the learner's last submission has them. They keep their names and check
+# ids, so that the next run finds them too. $metadata is what Gradescope tells of earlier submissions: only the latest has results.
 def last_tests:
     [ $metadata[0].previous_submissions[]?
         | select(.autograder_error != true and (.results.tests? | type) == "array") ]
@@ -15,6 +15,6 @@ def last_tests:
         name_format: "text",
         output: "Not judged this time. The score is that of your last submission.",
         output_format: "text"
-    } ] as $kept
+    } + (if .extra_data then {extra_data} else {} end) ] as $kept
 | .tests += $kept
 | .score = ((.score + ($kept | map(.score) | add // 0)) * 100 | round / 100)
