@@ -2,7 +2,6 @@ package quorumbook.repl.grading.roster;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,8 +73,6 @@ final class RosterFile {
                 throw refused(file.toString(), "it is a spreadsheet file or an archive. Save it as CSV.");
             }
             return SavedText.read(file, LARGEST);
-        } catch (CharacterCodingException e) {
-            throw refused(file.toString(), "its encoding is not known. Save it as CSV in UTF-8.");
         } catch (IOException e) {
             throw refused(file.toString(), e.getMessage() + ".");
         }

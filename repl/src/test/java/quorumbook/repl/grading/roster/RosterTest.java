@@ -2,6 +2,7 @@ package quorumbook.repl.grading.roster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
@@ -95,6 +96,13 @@ class RosterTest {
                 .isThrownBy(() -> read("Name,Email\n\"Ana,a@example.org\nBen,b@example.org\n"))
                 .withMessageContaining("roster.csv:2")
                 .withMessageContaining("quotation mark");
+    }
+
+    @Test
+    void aRosterAboveTheSizeLimitIsRefusedWithThatLimit() throws IOException {
+        Path file = Files.write(folder.resolve("huge.csv"), new byte[16 * 1024 * 1024 + 1]);
+
+        assertThatThrownBy(() -> Roster.read(file)).hasMessageEndingWith("huge.csv: it is larger than 16 MiB.");
     }
 
     private List<Student> students(String text) throws IOException {
