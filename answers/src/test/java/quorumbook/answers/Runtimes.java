@@ -20,7 +20,7 @@ final class Runtimes {
 
     /** Why the runtime cannot be used here; empty if it can. */
     static Optional<String> missing(String runtime) {
-        return Backends.named(runtime).orElseThrow().availability() instanceof Availability.Unavailable no
+        return Backends.named(runtime).orElseThrow().availabilityOffline() instanceof Availability.Unavailable no
                 ? Optional.of(no.why() + " " + no.remedy())
                 : Optional.empty();
     }

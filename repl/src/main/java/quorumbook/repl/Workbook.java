@@ -76,6 +76,7 @@ final class Workbook {
 
     private static int sit(Program begun, Book book, InteractiveScreen terminal, Optional<ClusterSpec> playground) {
         Places places = begun.places();
+        begun.reportTo(terminal);
         try (InteractiveScreen screen = terminal;
                 Program program = begun;
                 Desk desk = desk(program, book, screen, Optional.of(Journal.at(places.journal())), () -> {

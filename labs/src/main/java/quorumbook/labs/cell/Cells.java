@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 
 /**
@@ -13,6 +14,13 @@ import quorumbook.labs.cluster.Run;
 public interface Cells {
     /** Why there can be none here and what to do about it, a sentence or two; empty if there can. */
     Optional<String> missing();
+
+    /**
+     * Pulls their image if it is missing. The first use does that too, but shows no progress.
+     *
+     * @throws ClusterException if the pull fails
+     */
+    void pull(Progress progress);
 
     /** The release of Java that runs in them; the first question may take a second. */
     int java(Run run);

@@ -16,6 +16,23 @@ public interface Backend {
     /** Whether it can run clusters here and now, decided in a few seconds at most, and why (not). */
     Availability availability();
 
+    /** As {@link #availability}, but unavailable if an image would have to be pulled first. */
+    default Availability availabilityOffline() {
+        return availability();
+    }
+
+    /**
+     * Pulls the missing images of these servers now. A launch does it too, but its caller may have a time limit.
+     *
+     * @throws ClusterException if a pull fails
+     */
+    default void pull(Set<Software> software, Progress progress) {}
+
+    /** As {@link #pull}, for every image that this runtime ever uses. */
+    default void pullAll(Progress progress) {
+        pull(EnumSet.allOf(Software.class), progress);
+    }
+
     /** Why {@code --runtime auto} passes it over although it is available. A learner can still ask for it by name. */
     default Optional<String> reasonToAvoid() {
         return Optional.empty();

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The backends that are on the class path, and the choice among them. */
@@ -36,7 +37,20 @@ public final class Backends {
         return choose(choice, all());
     }
 
-    /** The same among these backends, in their order. */
+    /**
+     * As {@link #choose}, but under {@code auto} the next backend takes over when a pull or a start fails.
+     *
+     * @param onFallback gets a message for the user when that happens, at most once
+     */
+    public static Chosen chooseWithFallback(RuntimeChoice choice, List<Backend> backends, Consumer<String> onFallback) {
+        Chosen chosen = choose(choice, backends);
+        int next = backends.indexOf(chosen.backend()) + 1;
+        return choice == RuntimeChoice.AUTO && next < backends.size()
+                ? new Chosen(new FallbackBackend(chosen.backend(), backends.get(next), onFallback), chosen.why())
+                : chosen;
+    }
+
+    /** Chooses among these backends, in their order. */
     public static Chosen choose(RuntimeChoice choice, List<Backend> backends) {
         List<Availability.Unavailable> refused = new ArrayList<>();
         for (Backend backend : backends) {

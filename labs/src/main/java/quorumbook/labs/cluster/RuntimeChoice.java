@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** What {@code --runtime} or {@code QUORUMBOOK_RUNTIME} asks for. */
 public enum RuntimeChoice {
-    /** Containers when an engine answers and the images are there or can be pulled, else processes. */
+    /** Containers when an engine answers; processes if none does, or once a pull or a start has failed. */
     AUTO,
     CONTAINERS,
     PROCESSES;

@@ -60,6 +60,11 @@ public final class ContainerCells implements Cells {
     }
 
     @Override
+    public void pull(Progress progress) {
+        new ImageStore(Engine.connect(EngineAddress.find(environment))).need(name(), SETTING, progress);
+    }
+
+    @Override
     public int java(Run run) {
         Ready at = ready(run);
         String mark = "java-of-" + at.image().shortId();
@@ -115,7 +120,7 @@ public final class ContainerCells implements Cells {
             Keepsakes keepsakes = Keepsakes.of(run);
             // A program of its own, such as a proof, may not have looked for what a run that died has left.
             new Sweep(engine, labels, run).dead().forEach(LOG::info);
-            ImageStore.Found image = new ImageStore(engine, address).need(name(), SETTING, Progress.silent());
+            ImageStore.Found image = new ImageStore(engine).need(name(), SETTING, Progress.silent());
             ready = Optional.of(new Ready(engine, labels, keepsakes, new CellJars(engine, labels, keepsakes), image));
         }
         return ready.get();
@@ -124,7 +129,7 @@ public final class ContainerCells implements Cells {
     private String name() {
         return Optional.ofNullable(environment.get(SETTING))
                 .filter(image -> !image.isBlank())
-                .map(String::strip)
+                .map(image -> Images.tagged(image.strip()))
                 .orElseGet(() -> images().of(Software.ZOOKEEPER));
     }
 

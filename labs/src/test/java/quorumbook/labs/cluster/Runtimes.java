@@ -33,7 +33,7 @@ final class Runtimes {
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        if (backend.availability() instanceof Unavailable unavailable) {
+        if (backend.availabilityOffline() instanceof Unavailable unavailable) {
             String words =
                     "runtime " + name + " cannot be used here: " + unavailable.why() + " " + unavailable.remedy();
             if (isRequired(name)) {

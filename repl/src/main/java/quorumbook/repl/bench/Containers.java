@@ -42,7 +42,7 @@ final class Containers implements Contest {
 
     @Override
     public Optional<String> hindrance() {
-        if (backend.availability() instanceof Availability.Unavailable no) {
+        if (backend.availabilityOffline() instanceof Availability.Unavailable no) {
             return Optional.of(no.why() + " " + no.remedy());
         }
         rival = backend.rival();

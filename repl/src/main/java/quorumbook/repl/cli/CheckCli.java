@@ -71,6 +71,7 @@ final class CheckCli implements Callable<Integer> {
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, remark + "\n"));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
+            program.pullImages(book.lab(id).stream(), screen);
             return judged(program, book, id, submission.text(), screen);
         }
     }

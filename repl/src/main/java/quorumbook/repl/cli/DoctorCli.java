@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
@@ -17,20 +19,42 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.terminal.PlainScreen;
+import quorumbook.repl.terminal.ProgressScreen;
 
 /** Looks at everything that labs need here, and says what to do about what is missing. */
 @Command(
         name = "doctor",
         description = "Say whether labs can run here, what was tried, and what to do.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Exit codes: 0 if labs can run, 4 if not."})
+        footer = {"", "Exit codes: 0 if labs can run, 4 if not or if --pull fails."})
 final class DoctorCli implements Callable<Integer> {
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
 
+    @Option(names = "--pull", description = "First pull every missing container image, for example before a class.")
+    private boolean pull;
+
     @Override
     public Integer call() {
-        return examine(Places.ofThisUser(), runtime.choice(), PlainScreen.ofStandardStreams());
+        RuntimeChoice choice = runtime.choice();
+        if (pull) {
+            pullImages(ProgressScreen.ofStandardStreams(System.getenv()));
+        }
+        return examine(Places.ofThisUser(), choice, PlainScreen.ofStandardStreams());
+    }
+
+    private static void pullImages(Screen screen) {
+        Backend containers = Backends.named(RuntimeChoice.CONTAINERS.word()).orElseThrow();
+        if (containers.availability() instanceof Availability.Unavailable no) {
+            throw new ClusterException(
+                    "Cannot pull images: %s. Servers that run as processes need none.".formatted(no.why()));
+        }
+        try {
+            containers.pullAll(screen::busy);
+            Cells.need().pull(screen::busy);
+        } finally {
+            screen.idle();
+        }
     }
 
     /** Shows all that was found; returns the exit code. */

@@ -1,5 +1,8 @@
 package quorumbook.repl.cli;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.desk.Book;
@@ -11,16 +14,19 @@ final class Engines {
     private Engines() {}
 
     /** @param sandbox what the learner's code is locked in */
-    static Engine of(Program program, String sandbox, Book book) {
+    static Supplier<Engine> of(Program program, String sandbox, Book book) {
         Versions built = Versions.built();
-        return new Engine(
+        // Its name changes if containers fail and processes take over.
+        Backend backend = program.chosen().backend();
+        Optional<String> course = book.course().map(CourseFolder::digest);
+        return () -> new Engine(
                 Version.own(),
                 built.zookeeper(),
                 built.kafka(),
                 built.kafkaOnZooKeeper(),
-                program.chosen().backend().name(),
+                backend.name(),
                 sandbox,
                 Runtime.version().toString(),
-                book.course().map(CourseFolder::digest));
+                course);
     }
 }

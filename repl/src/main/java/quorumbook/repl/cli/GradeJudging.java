@@ -36,6 +36,8 @@ record GradeJudging(Program program, StoreLedger ledger, Results results, Path o
             throws IOException, InterruptedException {
         List<AttemptResult> all = keepUnjudged(roll);
         int papers = roll.papers().size();
+        program.pullImages(
+                roll.papers().stream().flatMap(paper -> ledger.book().lab(paper.exercise()).stream()), screen);
         if (papers >= MANY) {
             program.chosen().backend().warmUp(program.run());
         }

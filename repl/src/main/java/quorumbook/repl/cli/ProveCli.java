@@ -181,6 +181,7 @@ final class ProveCli implements Callable<Integer> {
             List<Answer> answers, Book book, Recordings recordings, ProgressScreen screen, Consumer<ProofResult> show) {
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             program.sweep(screen);
+            program.pullImages(answers.stream().map(Answer::lab), screen);
             screen.busy("running answers, with servers as "
                     + program.chosen().backend().name());
             new LiveProof(program, book, jobs.orElseGet(Jobs::here))

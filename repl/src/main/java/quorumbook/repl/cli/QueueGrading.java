@@ -3,6 +3,7 @@ package quorumbook.repl.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import quorumbook.labs.cluster.JvmShutdown;
 import quorumbook.repl.desk.Program;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.QueueConnection;
@@ -10,7 +11,6 @@ import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.grading.queue.coordinator.Coordinator;
 import quorumbook.repl.grading.queue.coordinator.PendingJobs;
 import quorumbook.repl.grading.queue.embedded.EmbeddedBroker;
-import quorumbook.repl.grading.run.Ending;
 import quorumbook.repl.net.HostName;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
@@ -44,7 +44,7 @@ record QueueGrading(
             screen.idle();
             screen.stream(Screen.Stream.OUT, instructions(broker, listen));
             return coordinate(broker.connection(), pending, () -> {
-                if (!Ending.hasBegun() && broker.restartIfDead()) {
+                if (!JvmShutdown.hasBegun() && broker.restartIfDead()) {
                     screen.show(Page.of(Span.warning("The embedded broker has died, and is started again.")));
                 }
             });

@@ -134,6 +134,7 @@ final class ReplayCli implements Callable<Integer> {
         LessonId exercise = LessonId.of(kept.result().exercise());
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
+            program.pullImages(book.lab(exercise).stream(), screen);
             sandbox.require(program, screen);
             return Optional.of(again(kept, exercise, program, book, screen));
         }

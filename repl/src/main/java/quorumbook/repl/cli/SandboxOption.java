@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Languages;
@@ -66,9 +67,12 @@ final class SandboxOption {
     void require(Program program, Screen screen) {
         if (isContainer()) {
             try {
+                Cells.need().pull(screen::busy);
                 Languages.sandboxed(program, screen).close();
             } catch (ClusterException e) {
                 throw orTrust(e);
+            } finally {
+                screen.idle();
             }
         } else {
             screen.show(Page.of(Span.warning("Submissions run without a sandbox: " + GIVEN_UP)));

@@ -1,6 +1,7 @@
 package quorumbook.repl.cli;
 
 import java.time.Clock;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import quorumbook.labs.cluster.Software;
 import quorumbook.repl.desk.Book;
 import quorumbook.repl.desk.Places;
 import quorumbook.repl.desk.Program;
@@ -82,6 +84,7 @@ final class WorkerCli implements Callable<Integer> {
         try (Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             program.sweep(screen);
             sandbox.require(program, screen);
+            program.chosen().backend().pull(EnumSet.allOf(Software.class), screen::busy);
             Jobs slots = Jobs.asked(jobs.orElseGet(Jobs::here), Integer.MAX_VALUE);
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),

@@ -7,18 +7,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
 import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.repl.engine.Compilers;
 import quorumbook.repl.engine.WarmPool;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.tools.WarmTools;
 
 /** What one start of the program owns: its run, and the clusters that it makes when the first is needed. */
@@ -42,6 +52,7 @@ public final class Program implements AutoCloseable {
     private final List<Station> stations = new ArrayList<>();
     private final List<StandaloneBroker> brokers = new ArrayList<>();
     private volatile boolean closed;
+    private volatile Consumer<String> notices = message -> {};
 
     private Program(Places places, RuntimeChoice choice, Run run) {
         this.places = places;
@@ -104,9 +115,35 @@ public final class Program implements AutoCloseable {
      */
     public synchronized Backends.Chosen chosen() {
         if (chosen.isEmpty()) {
-            chosen = Optional.of(Backends.choose(choice));
+            chosen = Optional.of(Backends.chooseWithFallback(choice, Backends.all(), this::fellBack));
         }
         return chosen.get();
+    }
+
+    /** Reports a change of the runtime above the line that is being typed. */
+    public void reportTo(Screen screen) {
+        notices = message -> screen.happened(Page.of(Span.warning(message)));
+    }
+
+    private void fellBack(String message) {
+        synchronized (this) {
+            chosen = chosen.map(first -> new Backends.Chosen(first.backend(), "containers could not be started"));
+        }
+        notices.accept(message);
+    }
+
+    /** Pulls the missing images of these labs now, so that the download counts against no time limit. */
+    public void pullImages(Stream<Lab> labs, Screen screen) {
+        Set<Software> software = labs.map(Lab::cluster)
+                .filter(spec -> !(spec instanceof HandInstalled))
+                .flatMap(spec -> spec.nodes().stream())
+                .map(NodeSpec::software)
+                .collect(Collectors.toSet());
+        try {
+            chosen().backend().pull(software, screen::busy);
+        } finally {
+            screen.idle();
+        }
     }
 
     /** Whether servers can be had now, and cells if some were wanted before; may take some seconds. */
@@ -202,9 +239,10 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /** As {@link #sweep()}; tells it on the standard error of a screen at which nobody types. */
+    /** As {@link #sweep()}; reports it, and any later change of the runtime, on the screen's standard error. */
     public void sweep(Screen screen) {
-        sweep().forEach(sentence -> screen.stream(Screen.Stream.ERR, sentence + "\n"));
+        notices = sentence -> screen.stream(Screen.Stream.ERR, sentence + "\n");
+        sweep().forEach(notices);
     }
 
     @Override

@@ -25,6 +25,7 @@ final class Work {
     private final Given given;
     private final CompletableFuture<Attempt> attempt;
     private volatile String phase = "starting";
+    private volatile Optional<Runnable> skip = Optional.empty();
     private volatile boolean abandoned;
     private Optional<Future<?>> preparation = Optional.empty();
 
@@ -46,7 +47,7 @@ final class Work {
         Work work = new Work(lab, seed, attempt);
         work.preparation = Optional.of(thread.submit(() -> {
             try {
-                attempt.complete(source.begin(lab, seed, words -> work.phase = words));
+                attempt.complete(source.begin(lab, seed, work.new Phases()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 attempt.completeExceptionally(e);
@@ -56,6 +57,20 @@ final class Work {
             }
         }));
         return work;
+    }
+
+    private final class Phases implements Progress {
+        @Override
+        public void phase(String words) {
+            skip = Optional.empty();
+            phase = words;
+        }
+
+        @Override
+        public void skippable(String words, Runnable action) {
+            skip = Optional.of(action);
+            phase = words;
+        }
     }
 
     Lab lab() {
@@ -92,9 +107,14 @@ final class Work {
                 try {
                     return attempt.get(BETWEEN_PHASES.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
-                    screen.busy(phase);
+                    screen.busy(skip.isPresent() && screen.isAttended() ? phase + "; Ctrl-C skips" : phase);
                 }
             }
+        } catch (InterruptedException e) {
+            if (screen.isAttended()) {
+                skip.ifPresent(Runnable::run);
+            }
+            throw e;
         } catch (ExecutionException e) {
             throw new ClusterException(sentence(Cause.of(e)), Cause.of(e));
         } finally {

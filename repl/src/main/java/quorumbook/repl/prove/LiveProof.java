@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeSpec;
@@ -83,11 +84,11 @@ public record LiveProof(Program program, Book book, int jobs) {
                 .collect(Collectors.toMap(
                         answer -> Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
                         Function.identity()));
-        String runtime = program.chosen().backend().name();
+        Supplier<String> runtime = program.chosen().backend()::name;
         Jobs parallel = Jobs.asked(jobs, papers.size());
         Grading grading = new Grading(
                 new Collector(papers, runtime, listener),
-                new Results(book, new Engine("prove", "", "", "", runtime, "none", ""), Clock.systemUTC()),
+                new Results(book, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
                 () -> Examiner.trusting(program, book, parallel),
                 TIMEOUT,
                 Grading.Watcher.NONE);
@@ -104,10 +105,10 @@ public record LiveProof(Program program, Book book, int jobs) {
     /** Takes the place of the grades folder: nothing is stored, and every result goes to the listener. */
     private static final class Collector implements Grading.Ledger {
         private final Map<Paper, Answer> answers;
-        private final String runtime;
+        private final Supplier<String> runtime;
         private final Consumer<ProofResult> listener;
 
-        Collector(Map<Paper, Answer> answers, String runtime, Consumer<ProofResult> listener) {
+        Collector(Map<Paper, Answer> answers, Supplier<String> runtime, Consumer<ProofResult> listener) {
             this.answers = answers;
             this.runtime = runtime;
             this.listener = listener;
@@ -134,7 +135,7 @@ public record LiveProof(Program program, Book book, int jobs) {
                 return new ProofResult(answer, Status.UNKNOWN, trouble.get(), Optional.empty());
             }
             Examined examined = tried.seen().orElseThrow();
-            ProofResult result = ProofResult.of(answer, AnswerRun.of(runtime, examined));
+            ProofResult result = ProofResult.of(answer, AnswerRun.of(runtime.get(), examined));
             if (result.isAsDeclared()) {
                 return tried.other().isPresent()
                         ? result.with(Status.AS_DECLARED, "It ran twice, because one run was inconclusive.")
@@ -145,7 +146,7 @@ public record LiveProof(Program program, Book book, int jobs) {
             return result.with(
                     result.status(),
                     "%s\nSeed %d, servers as %s. The output ended with:\n%s"
-                            .formatted(result.detail(), answer.seed(), runtime, String.join("\n", last)));
+                            .formatted(result.detail(), answer.seed(), runtime.get(), String.join("\n", last)));
         }
     }
 }

@@ -122,7 +122,7 @@ class KilledPromptIT {
     }
 
     private static boolean containersRunHere() {
-        return Backends.named("containers").orElseThrow().availability() instanceof Availability.Available;
+        return Backends.named("containers").orElseThrow().availabilityOffline() instanceof Availability.Available;
     }
 
     private static boolean isServer(ProcessHandle process) {

@@ -1,7 +1,6 @@
 package quorumbook.labs.cluster.container;
 
 import com.github.dockerjava.api.exception.DockerException;
-import java.io.IOException;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -72,6 +71,11 @@ public final class ContainerBackend implements Backend {
     }
 
     @Override
+    public Availability availabilityOffline() {
+        return new Survey(address(), images()).availabilityOffline();
+    }
+
+    @Override
     public Optional<String> reasonToAvoid() {
         return new Survey(address(), images()).unsupportedEngine();
     }
@@ -103,11 +107,7 @@ public final class ContainerBackend implements Backend {
         if (spec.nodes().stream().anyMatch(node -> node.software() == Software.KAFKA)) {
             return true;
         }
-        try {
-            return new EngineProbe(address()).hasImage(toolbox());
-        } catch (IOException e) {
-            return false;
-        }
+        return new EngineProbe(address()).hasImage(toolbox());
     }
 
     private String toolbox() {
@@ -146,16 +146,35 @@ public final class ContainerBackend implements Backend {
     }
 
     private Map<Software, ImageStore.Found> need(ClusterSpec spec, Progress progress) {
-        ImageStore store = new ImageStore(engine(), address());
         Map<Software, ImageStore.Found> found = new EnumMap<>(Software.class);
         for (NodeSpec node : spec.nodes()) {
-            found.computeIfAbsent(node.software(), software -> {
-                ImageStore.Found image = store.need(images().of(software), Images.variable(software), progress);
-                Place.check(software, image);
-                return image;
-            });
+            found.computeIfAbsent(node.software(), software -> need(software, progress));
         }
         return found;
+    }
+
+    private ImageStore.Found need(Software software, Progress progress) {
+        ImageStore.Found image =
+                new ImageStore(engine()).need(images().of(software), Images.variable(software), progress);
+        Place.check(software, image);
+        return image;
+    }
+
+    @Override
+    public void pull(Set<Software> software, Progress progress) {
+        EngineProbe probe = new EngineProbe(address());
+        software.stream()
+                .sorted()
+                .filter(each -> !probe.hasImage(images().of(each)))
+                .forEach(each -> need(each, progress));
+    }
+
+    @Override
+    public void pullAll(Progress progress) {
+        Backend.super.pullAll(progress);
+        if (Guard.isEnabled(environment)) {
+            Guard.pull(new ImageStore(engine()), progress);
+        }
     }
 
     @Override
@@ -214,7 +233,7 @@ public final class ContainerBackend implements Backend {
     }
 
     private Optional<ImageStore.Found> look(Software software) {
-        return new ImageStore(engine(), address()).look(images().of(software));
+        return new ImageStore(engine()).look(images().of(software));
     }
 
     private ClassData archives(Run run) {
@@ -234,7 +253,7 @@ public final class ContainerBackend implements Backend {
             EngineAddress address = address();
             connected = Optional.of(Engine.connect(address));
             if (GUARDED.compareAndSet(false, true)) {
-                Guard.raise(new EngineProbe(address), environment);
+                Guard.raise(new ImageStore(connected.orElseThrow()), environment);
             }
         }
         return connected.orElseThrow();

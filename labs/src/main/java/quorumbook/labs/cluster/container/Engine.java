@@ -18,6 +18,8 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A connection to a Docker engine on which no question hangs: an engine that is gone or frozen becomes a sentence. */
 public final class Engine {
@@ -93,6 +95,20 @@ public final class Engine {
                 "The Docker engine " + how + " while " + doing
                         + ". Start it again, then begin the lab anew; or use --runtime processes.",
                 cause);
+    }
+
+    /** The engine's own words, without the HTTP status and the JSON that docker-java leaves around them. */
+    static String reason(Throwable failure) {
+        String message = rootMessage(failure).strip();
+        try {
+            return JsonMapper.shared()
+                    .readTree(message.substring(Math.max(0, message.indexOf('{'))))
+                    .path("message")
+                    .stringValueOpt()
+                    .orElse(message);
+        } catch (JacksonException e) {
+            return message;
+        }
     }
 
     private static String rootMessage(Throwable cause) {

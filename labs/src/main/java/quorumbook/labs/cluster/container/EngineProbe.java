@@ -6,7 +6,6 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URLEncoder;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -62,16 +61,10 @@ record EngineProbe(EngineAddress address) {
         }
     }
 
-    boolean hasImage(String image) throws IOException {
-        return get("/images/" + image + "/json", Duration.ofSeconds(5)).status() == 200;
-    }
-
-    /** Whether the engine can reach the image's registry and finds the image there. */
-    boolean canPull(String image, Duration deadline) {
+    /** False also if the engine does not answer. */
+    boolean hasImage(String image) {
         try {
-            return get("/distribution/" + image.replace("@", URLEncoder.encode("@", UTF_8)) + "/json", deadline)
-                            .status()
-                    == 200;
+            return get("/images/" + image + "/json", Duration.ofSeconds(5)).status() == 200;
         } catch (IOException e) {
             return false;
         }

@@ -5,6 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.ImageNameSubstitutor;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
 
@@ -21,7 +24,7 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
                 .or(() -> Optional.ofNullable(environment.get(variable(software))))
                 .filter(image -> !image.isBlank())
                 .map(image -> tagged(image.strip()))
-                .orElse(official(software) + ":" + versions.of(software));
+                .orElseGet(() -> substituted(official(software) + ":" + versions.of(software)));
         return new Images(
                 named.apply(Software.ZOOKEEPER), named.apply(Software.KAFKA), named.apply(Software.KAFKA_ON_ZOOKEEPER));
     }
@@ -55,12 +58,25 @@ public record Images(String zookeeper, String kafka, String kafkaOnZooKeeper) {
         };
     }
 
+    /** The name under the user's Testcontainers settings, such as {@code hub.image.name.prefix}. */
+    static String substituted(String image) {
+        try {
+            return ImageNameSubstitutor.instance()
+                    .apply(DockerImageName.parse(image))
+                    .asCanonicalNameString();
+        } catch (IllegalArgumentException e) {
+            // The settings are shared with other projects, and may name a class that only those have.
+            LoggerFactory.getLogger(Images.class).warn("Testcontainers cannot substitute the name {}", image, e);
+            return image;
+        }
+    }
+
     private static String official(Software software) {
         return software == Software.ZOOKEEPER ? "zookeeper" : "apache/kafka";
     }
 
     /** A name without a tag would pull every tag there is. */
-    private static String tagged(String image) {
+    public static String tagged(String image) {
         boolean exact = image.contains("@")
                 || image.substring(image.lastIndexOf('/') + 1).contains(":");
         return exact ? image : image + ":latest";

@@ -151,8 +151,8 @@ final class Launch {
 
     private ClusterException refused(DockerException e) {
         return new ClusterException(
-                "The Docker engine refused to start " + spec.describe() + ": "
-                        + String.valueOf(e.getMessage()).strip(),
+                "The Docker engine refused to start %s (%s). --runtime processes needs no containers."
+                        .formatted(spec.describe(), Engine.reason(e)),
                 e);
     }
 }

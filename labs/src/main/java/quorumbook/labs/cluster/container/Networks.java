@@ -106,9 +106,9 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                     docker -> command.apply(docker).withDriver("bridge").exec().getId());
         } catch (DockerException e) {
             throw new ClusterException(
-                    "The Docker engine cannot create a network ("
-                            + String.valueOf(e.getMessage()).strip()
-                            + "). If it has no addresses left, docker network prune frees those that nothing uses.",
+                    "The Docker engine cannot create a network (" + Engine.reason(e)
+                            + "). If it has no addresses left, docker network prune frees those that nothing uses."
+                            + " --runtime processes needs no network.",
                     e);
         }
     }

@@ -3,10 +3,8 @@ package quorumbook.labs.cluster.container;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,24 +13,15 @@ import quorumbook.labs.cluster.Availability.Available;
 import quorumbook.labs.cluster.Availability.Unavailable;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
-import quorumbook.labs.cluster.Software;
-import quorumbook.labs.cluster.Together;
 
 /** Whether labs can run in containers here, found out without a Docker client where that is possible. */
 public record Survey(EngineAddress address, Images images) {
     private static final Duration ENGINE_ANSWERS = Duration.ofSeconds(2);
-    private static final Duration REGISTRY_ANSWERS = Duration.ofSeconds(4);
     private static final String OTHERWISE = "or use --runtime processes";
+    private static final String PULL = "To pull now: quorumbook doctor --pull";
     private static final Pattern VERSION = Pattern.compile("\"Version\":\"([^\"]+)\"");
     private static final Pattern MEMORY = Pattern.compile("\"MemTotal\":([0-9]+)");
     private static final long GIGABYTE = 1L << 30;
-
-    /** How an image can be had. */
-    private enum Image {
-        HERE,
-        PULLABLE,
-        MISSING
-    }
 
     /** What answers at the address: its version, or why nothing does. */
     private record Answer(boolean isThere, String words) {}
@@ -51,21 +40,16 @@ public record Survey(EngineAddress address, Images images) {
                     "no Docker engine answers at " + address.uri() + " (" + engine.words() + ")",
                     "Install or start Docker, " + OTHERWISE + ".");
         }
-        Map<Software, Image> found = look();
-        for (Map.Entry<Software, Image> image : found.entrySet()) {
-            if (image.getValue() == Image.MISSING) {
-                return new Unavailable(
-                        "the image " + images.of(image.getKey()) + " is neither here nor can it be pulled",
-                        remedy(image.getKey()));
-            }
-        }
-        List<String> toPull = found.entrySet().stream()
-                .filter(image -> image.getValue() == Image.PULLABLE)
-                .map(image -> images.of(image.getKey()))
-                .distinct()
-                .toList();
         return new Available(engine.words() + " answers and "
-                + (toPull.isEmpty() ? "the images are here" : "can pull " + String.join(", ", toPull)));
+                + (missingImages().isEmpty() ? "the images are here" : "images are pulled when needed"));
+    }
+
+    Availability availabilityOffline() {
+        Availability online = availability();
+        List<String> missing = online instanceof Available ? missingImages() : List.of();
+        return missing.isEmpty()
+                ? online
+                : new Unavailable("these images are not here: " + String.join(", ", missing), PULL);
     }
 
     List<Finding> findings() {
@@ -90,32 +74,18 @@ public record Survey(EngineAddress address, Images images) {
                         why,
                         "Servers run as processes unless you give --runtime containers.")));
         memory().ifPresent(findings::add);
-        look().forEach((software, image) -> findings.add(finding(software, image)));
+        List<String> missing = missingImages();
+        for (String image : images.all()) {
+            findings.add(
+                    missing.contains(image)
+                            ? new Finding(Level.NOTE, "image " + image, "will be pulled when first needed", PULL)
+                            : new Finding(Level.GOOD, "image " + image, "is here", ""));
+        }
         return findings;
-    }
-
-    private Finding finding(Software software, Image image) {
-        String name = images.of(software);
-        return switch (image) {
-            case HERE -> new Finding(Level.GOOD, "image " + name, "is here", "");
-            case PULLABLE ->
-                new Finding(
-                        Level.NOTE,
-                        "image " + name,
-                        "will be pulled when first needed",
-                        "To have it now: docker pull " + name);
-            case MISSING ->
-                new Finding(Level.BAD, "image " + name, "is neither here nor can it be pulled", remedy(software));
-        };
     }
 
     private String elsewhere() {
         return "the Docker engine is on another machine (" + address.uri() + "), whose loopback ports we cannot reach";
-    }
-
-    private String remedy(Software software) {
-        return "Try docker pull " + images.of(software) + " where there is a network, or set "
-                + Images.variable(software) + " to an image of the same layout, " + OTHERWISE + ".";
     }
 
     private Answer engine() {
@@ -174,25 +144,9 @@ public record Survey(EngineAddress address, Images images) {
                         Level.NOTE, "engine's memory", found, "Give the engine 2 GB; six servers take half of that.");
     }
 
-    /** Each line-up's image; the registry is asked for all that are missing at once. */
-    private Map<Software, Image> look() {
-        List<Image> found = Together.map(List.of(Software.values()), software -> look(images.of(software)));
-        Map<Software, Image> images = new EnumMap<>(Software.class);
-        for (Software software : Software.values()) {
-            images.put(software, found.get(software.ordinal()));
-        }
-        return images;
-    }
-
-    private Image look(String image) {
+    /** No registry is asked: with mirrors and credentials, only a pull shows whether an image can be pulled. */
+    private List<String> missingImages() {
         EngineProbe probe = new EngineProbe(address);
-        try {
-            if (probe.hasImage(image)) {
-                return Image.HERE;
-            }
-        } catch (IOException e) {
-            return Image.MISSING;
-        }
-        return probe.canPull(image, REGISTRY_ANSWERS) ? Image.PULLABLE : Image.MISSING;
+        return images.all().stream().filter(image -> !probe.hasImage(image)).toList();
     }
 }

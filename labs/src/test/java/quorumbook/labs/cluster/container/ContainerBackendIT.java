@@ -20,8 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
-import quorumbook.labs.cluster.Availability;
-import quorumbook.labs.cluster.Availability.Unavailable;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
@@ -33,8 +31,6 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.ready.FourLetterWord;
 
 class ContainerBackendIT {
-    private static final String UNKNOWN = "quorumbook.invalid/no-such-image:1";
-
     @TempDir
     Path state;
 
@@ -43,31 +39,6 @@ class ContainerBackendIT {
     @BeforeEach
     void needsAnEngine() {
         backend = Engines.required();
-    }
-
-    @Test
-    void saysInSecondsThatAnImageCannotBeHad() {
-        ContainerBackend lacking = with("QUORUMBOOK_IMAGE_ZOOKEEPER", UNKNOWN);
-
-        Availability availability = assertTimeoutPreemptively(ofSeconds(10), lacking::availability);
-
-        assertThat(availability).isInstanceOf(Unavailable.class);
-        assertThat(availability.why()).contains(UNKNOWN);
-        assertThat(((Unavailable) availability).remedy()).contains("QUORUMBOOK_IMAGE_ZOOKEEPER");
-    }
-
-    @Test
-    void refusesInSecondsToLaunchOnAnImageThatCannotBeHad() {
-        ContainerBackend lacking = with("QUORUMBOOK_IMAGE_ZOOKEEPER", UNKNOWN);
-
-        try (Run run = Run.begin(state)) {
-            assertTimeoutPreemptively(
-                    ofSeconds(15),
-                    () -> assertThatThrownBy(() -> lacking.launch(Ensemble.standalone(), run, Progress.silent()))
-                            .isInstanceOf(ClusterException.class)
-                            .hasMessageContaining(UNKNOWN)
-                            .hasMessageContaining("docker pull"));
-        }
     }
 
     @Test

@@ -47,25 +47,22 @@ class EngineChoiceTest {
     }
 
     @Test
-    void offlineWithoutImagesProcessesAreChosen() throws IOException {
+    void withoutImagesContainersAreStillTriedFirst() throws IOException {
         Backends.Chosen chosen = choose(RuntimeChoice.AUTO, Map.of("/version", DOCKER, "/info", LINUX));
-        assertThat(chosen.backend().name()).isEqualTo("processes");
-        assertThat(chosen.why()).contains("is neither here nor can it be pulled");
+        assertThat(chosen.backend().name()).isEqualTo("containers");
+        assertThat(chosen.why()).contains("images are pulled when needed");
     }
 
     /** A named pipe, as of Docker Desktop on Windows, takes this way through docker-java's transport. */
     @ParameterizedTest
-    @CsvSource({
-        "/images/, the images are here",
-        "/distribution/, can pull",
-        "/nothing, is neither here nor can it be pulled"
-    })
+    @CsvSource({"/images/, the images are here", "/nothing, images are pulled when needed"})
     void anEngineBehindAnotherTransportIsAskedForItsImages(String known, String expected) throws IOException {
         Path socket = folder.resolve("pipe");
         try (FakeEngine engine = new FakeEngine(socket, Map.of("/version", DOCKER, known, "{}"))) {
             EngineAddress address = new EngineAddress.Foreign(URI.create("unix://" + socket));
             Survey survey = new Survey(address, Images.configured(Map.of(), name -> Optional.empty()));
             assertThat(survey.availability().why()).contains(expected);
+            assertThat(survey.availabilityOffline().why().contains("not here")).isEqualTo(known.equals("/nothing"));
         }
     }
 

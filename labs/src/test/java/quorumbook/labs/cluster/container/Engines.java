@@ -12,7 +12,7 @@ public final class Engines {
 
     public static ContainerBackend required() {
         ContainerBackend backend = new ContainerBackend();
-        Availability availability = backend.availability();
+        Availability availability = backend.availabilityOffline();
         if (availability instanceof Unavailable missing) {
             String words = missing.why() + ". " + missing.remedy();
             if (System.getenv().getOrDefault("QUORUMBOOK_REQUIRE", "").contains(ContainerBackend.NAME)) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import quorumbook.labs.await.Eventually;
 
-/** Testcontainers' Ryuk and a killed workbook; skipped where Ryuk's image is not and cannot be pulled. */
+/** Testcontainers' Ryuk and a killed workbook; skipped where Ryuk's image is missing. */
 class GuardIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LINES = 20;
@@ -33,7 +33,8 @@ class GuardIT {
     void needsRyuk() {
         Engines.required();
         EngineProbe probe = new EngineProbe(EngineAddress.find(System.getenv()));
-        Assumptions.assumeTrue(Guard.canGuard(probe, AS_LAUNCHED), "Ryuk's image is not here and cannot be pulled");
+        Assumptions.assumeTrue(
+                Guard.isEnabled(AS_LAUNCHED) && probe.hasImage(Guard.image()), "Ryuk's image is not here");
     }
 
     @Test

@@ -22,7 +22,6 @@ class ImagesTest {
         assertThat(images.of(Software.KAFKA_ON_ZOOKEEPER)).isEqualTo("apache/kafka:" + versions.kafkaOnZooKeeper());
     }
 
-    /** One that is missing is enough for servers to run as processes. */
     @Test
     void areAllNamedInTheManualForWhoIsOffline() throws IOException {
         String manual = Files.readString(Path.of(System.getProperty("quorumbook.home"), "docs/runtimes.md"));

@@ -6,6 +6,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import quorumbook.labs.cluster.JvmShutdown;
 
 /**
  * Judges one paper at a time. If any check is unknown, it runs the paper once more on a new cluster. While an exercise that compares
@@ -60,7 +61,7 @@ public final class PaperJudge implements AutoCloseable {
         } catch (Seat.Breakdown e) {
             tried = Tried.troubled(results.troubled(paper, String.valueOf(e.getMessage()), again), e.getCause());
         }
-        if (stopped.getAsBoolean() || Ending.hasBegun()) {
+        if (stopped.getAsBoolean() || JvmShutdown.hasBegun()) {
             // Stopping ends the servers, which may have changed the verdict.
             throw new InterruptedException("stopped while " + paper.learner() + " was being judged");
         }

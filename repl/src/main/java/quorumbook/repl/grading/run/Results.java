@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
@@ -25,10 +26,14 @@ public final class Results {
     static final String NOTHING = "nothing was handed in";
 
     private final Book book;
-    private final Engine engine;
+    private final Supplier<Engine> engine;
     private final Clock clock;
 
     public Results(Book book, Engine engine, Clock clock) {
+        this(book, () -> engine, clock);
+    }
+
+    public Results(Book book, Supplier<Engine> engine, Clock clock) {
         this.book = book;
         this.engine = engine;
         this.clock = clock;
@@ -103,7 +108,7 @@ public final class Results {
                 paper.sha256(),
                 clock.instant(),
                 took,
-                engine,
+                engine.get(),
                 trouble,
                 blame,
                 limits,

@@ -1,0 +1,110 @@
+package quorumbook.labs.cluster.container;
+
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.PullResponseItem;
+import com.github.dockerjava.api.model.ResponseItem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.JvmShutdown;
+import quorumbook.labs.cluster.Progress;
+
+/** One pull of an image. It may take any time while it makes progress. */
+final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
+    private static final long POLL_MILLIS = 200;
+    private static final long MEGABYTE = 1_000_000;
+
+    private final String image;
+    // The inherited awaitCompletion(timeout) closes the stream when it times out, and the engine then cancels the pull.
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Map<String, String> states = new ConcurrentHashMap<>();
+    private final Map<String, Layer> layers = new ConcurrentHashMap<>();
+    private volatile Optional<String> error = Optional.empty();
+    private volatile long lastChange = System.nanoTime();
+    private volatile boolean cancelled;
+
+    private record Layer(long downloaded, long size) {}
+
+    ImagePull(String image) {
+        this.image = image;
+    }
+
+    /**
+     * Waits for the end, and returns the reason if the pull failed.
+     *
+     * @throws ClusterException if the user skips it
+     */
+    Optional<String> await(Duration stallLimit, Progress progress) throws InterruptedException {
+        lastChange = System.nanoTime();
+        do {
+            progress.skippable(phase(), () -> cancelled = true);
+            // A shutdown hook waits for the cluster that this pull is for.
+            if (cancelled || JvmShutdown.hasBegun()) {
+                throw new ClusterException(
+                        "The pull of %s was skipped. quorumbook doctor --pull fetches all images.".formatted(image));
+            }
+            if (System.nanoTime() - lastChange > stallLimit.toNanos()) {
+                return Optional.of("no progress for %s s".formatted(stallLimit.toSeconds()));
+            }
+        } while (!ended.await(POLL_MILLIS, TimeUnit.MILLISECONDS));
+        return error;
+    }
+
+    private String phase() {
+        long downloaded = layers.values().stream().mapToLong(Layer::downloaded).sum() / MEGABYTE;
+        long size = layers.values().stream().mapToLong(Layer::size).sum() / MEGABYTE;
+        return size == 0 ? "pulling " + image : "pulling %s (%s of %s MB)".formatted(image, downloaded, size);
+    }
+
+    @Override
+    public void onNext(PullResponseItem item) {
+        if (cancelled) {
+            // There was no stream to close before the engine's first reply. This makes the client close it.
+            throw new CancellationException();
+        }
+        ResponseItem.ErrorDetail failure = item.getErrorDetail();
+        if (failure != null) {
+            error = Optional.of(String.valueOf(failure.getMessage()));
+        }
+        String id = String.valueOf(item.getId());
+        Optional<ResponseItem.ProgressDetail> detail = Optional.ofNullable(item.getProgressDetail());
+        long current = detail.map(ResponseItem.ProgressDetail::getCurrent).orElse(0L);
+        // An engine may repeat an unchanged state, which is no progress.
+        String state = item.getStatus() + " " + current;
+        if (!state.equals(states.put(id, state))) {
+            lastChange = System.nanoTime();
+        }
+        if ("Downloading".equals(item.getStatus())) {
+            layers.put(
+                    id,
+                    new Layer(
+                            current,
+                            detail.map(ResponseItem.ProgressDetail::getTotal).orElse(current)));
+        } else if ("Download complete".equals(item.getStatus())) {
+            layers.computeIfPresent(id, (key, layer) -> new Layer(layer.size(), layer.size()));
+        }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        error = Optional.of(Engine.reason(failure));
+        ended.countDown();
+    }
+
+    @Override
+    public void onComplete() {
+        ended.countDown();
+    }
+
+    @Override
+    public void close() throws IOException {
+        cancelled = true;
+        super.close();
+    }
+}
