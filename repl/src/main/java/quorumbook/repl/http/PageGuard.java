@@ -48,7 +48,8 @@ public record PageGuard(String token) {
             return Optional.of("It is served only as 127.0.0.1 or localhost.");
         }
         String origin = request.header("Origin");
-        if (origin != null && !origin.equals("http://" + host)) {
+        // The port forwarding of Codespaces ends TLS, and sends the origin with https.
+        if (origin != null && !origin.equals("http://" + host) && !origin.equals("https://" + host)) {
             return Optional.of("The request came from another site.");
         }
         String[] parts = request.path().split("/", 3);

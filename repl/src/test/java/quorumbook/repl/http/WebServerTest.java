@@ -47,6 +47,14 @@ class WebServerTest {
     }
 
     @Test
+    void behindAProxyThatEndsTlsOnlyTheSameOriginIsAccepted() throws IOException {
+        assertThat(get(guard.path(""), "Host: localhost:1", "Origin: https://localhost:1"))
+                .startsWith("HTTP/1.1 200");
+        assertThat(get(guard.path(""), "Host: localhost:1", "Origin: https://localhost:2"))
+                .startsWith("HTTP/1.1 403");
+    }
+
+    @Test
     void aForeignHostOrOriginIsRefusedEvenWithTheToken() throws IOException {
         assertThat(get(guard.path(""), "Host: localhost.example.org")).startsWith("HTTP/1.1 403");
         assertThat(get(guard.path(""), "Host: localhost:1", "Origin: http://localhost:2"))
