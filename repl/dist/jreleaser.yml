@@ -19,8 +19,9 @@ release:
     changelog:
       external: CHANGELOG.md
 
+# JReleaser's own .sha256 files lack the file name that `sha256sum -c` needs, so those of the build are published.
 checksum:
-  individual: true
+  individual: false
 
 distributions:
   quorumbook:
@@ -40,3 +41,4 @@ files:
     - pattern: target/quorumbook-*{{projectVersion}}*.tar.gz
     - pattern: target/quorumbook-student-{{projectVersion}}*.zip
     - pattern: target/quorumbook-{{projectVersion}}-*.zip
+    - pattern: target/quorumbook-*{{projectVersion}}*.sha256
