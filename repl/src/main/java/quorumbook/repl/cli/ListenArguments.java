@@ -35,8 +35,19 @@ final class ListenArguments {
         }
     }
 
-    /** Whole lines of advice if the printed address was one of several; otherwise empty. */
+    /** Whole lines of advice if the printed address may be the wrong one; otherwise empty. */
     static String otherAddresses(ListenOptions options, String clients) throws IOException {
+        return otherAddresses(options, clients, System.getProperty("os.version", ""));
+    }
+
+    static String otherAddresses(ListenOptions options, String clients, String kernel) throws IOException {
+        if (options.advertise().isEmpty() && kernel.contains("microsoft-standard")) {
+            return """
+                    Under WSL 2, %s on other machines cannot reach this address by default.
+                    Set networkingMode=mirrored in .wslconfig, or forward the port with
+                    netsh interface portproxy and give the Windows address with --advertise.
+                    """.formatted(clients);
+        }
         List<String> addresses =
                 options.advertise().isEmpty() && options.address().isAnyLocalAddress()
                         ? ListenOptions.networkAddresses()
