@@ -169,8 +169,7 @@ byId('back').addEventListener('click', () => step(-1));
 byId('forward').addEventListener('click', () => step(1));
 byId('position').addEventListener('input', ({ target }) => freeze(frames()[target.valueAsNumber]));
 
-const events = new EventSource('events');
-events.addEventListener('update', ({ data }) => {
+function onUpdate({ data }) {
   const page = parse(data);
   const lessonText = () => byId('lesson').querySelector('.prose');
   const attempt = byId('heading').dataset.attempt;
@@ -182,8 +181,20 @@ events.addEventListener('update', ({ data }) => {
   if (lessonText().textContent !== text) lessonText().scrollTop = 0;
   if (frozenAt === null || attempt !== byId('heading').dataset.attempt) goLive();
   else updateControls();
-});
-events.addEventListener('error', () => {
-  connected = false;
-  updateControls();
-});
+}
+
+let events = null;
+function connect() {
+  events?.close();
+  // A browser allows six connections to a server, so hidden tabs must not hold one each.
+  if (document.hidden) return;
+  events = new EventSource('events');
+  events.addEventListener('update', onUpdate);
+  events.addEventListener('error', () => {
+    connected = false;
+    updateControls();
+  });
+}
+
+document.addEventListener('visibilitychange', connect);
+connect();

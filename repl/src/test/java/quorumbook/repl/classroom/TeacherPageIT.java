@@ -202,6 +202,37 @@ class TeacherPageIT {
     }
 
     @Test
+    void hiddenTabsHoldNoConnectionAndCatchUpWhenShown() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            open(teacher, "", 1280);
+            List<String> tabs = new ArrayList<>();
+            try {
+                // More than the six connections that a browser allows.
+                while (tabs.size() < 7) {
+                    String tab = browser.ask(
+                                    "Target.createTarget",
+                                    Map.of("url", teacher.page().toString()))
+                            .get("targetId")
+                            .asString();
+                    tabs.add(tab);
+                    eventuallyContains(
+                            () -> browser.ask("Target.getTargetInfo", Map.of("targetId", tab))
+                                    .at("/targetInfo/title")
+                                    .asString(),
+                            value("document.title"));
+                }
+                assertThat(value("document.hidden")).isEqualTo("true");
+                teacher.join("Ana");
+                browser.ask("Page.bringToFront", Map.of());
+
+                shows("#grid", "Ana");
+            } finally {
+                tabs.forEach(tab -> browser.ask("Target.closeTarget", Map.of("targetId", tab)));
+            }
+        }
+    }
+
+    @Test
     void anOpenPageSaysThatItIsOutOfDateAndReconnectsAfterARestart() throws Exception {
         try (LocalClass teacher = new LocalClass(folder)) {
             open(teacher, "", 1280);

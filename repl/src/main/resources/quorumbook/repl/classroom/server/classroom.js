@@ -74,11 +74,13 @@ function connect() {
   history.replaceState(null, '', './' + query(projector));
   document.getElementById('mode').href = './' + query(!projector);
   events?.close();
+  // A browser allows six connections to a server, so hidden tabs must not hold one each.
+  if (document.hidden) return;
   events = new EventSource('events' + query(projector));
   let latest = null;
   events.addEventListener('update', event => {
     document.getElementById('offline').hidden = true;
-    // A slow or hidden page skips to the latest content.
+    // A slow page skips to the latest content.
     if (latest === null) {
       requestAnimationFrame(() => {
         show(latest);
@@ -125,4 +127,5 @@ dashboard.addEventListener('click', event => {
   }
 });
 exercise.addEventListener('change', connect);
+document.addEventListener('visibilitychange', connect);
 connect();
