@@ -1,0 +1,110 @@
+package quorumbook.labs;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists what exercise authors can use, as lines of {@code TYPE: MEMBER}. Inherited members are included, so that a method may
+ * move to a supertype. Its {@code main} prints the listing of a release.
+ */
+final class ApiListing {
+    static final String MUST_IMPLEMENT = ": must implement ";
+    static final String EXTENSIBLE = ": can be extended";
+    private static final String ROOT = "quorumbook.labs.";
+    private static final Pattern API_CLASS = Pattern.compile(
+            "((await|catalogue|cluster|fault|history|history\\.invariant|kit|observe|probe|program|workload)\\.)?[\\w$]+\\.class");
+
+    private ApiListing() {}
+
+    public static void main(String[] arguments) throws Exception {
+        of(Path.of(arguments[0])).forEach(System.out::println);
+    }
+
+    /** @param classes a folder of classes that are also on the class path */
+    static SortedSet<String> of(Path classes) throws IOException, ClassNotFoundException {
+        Path root = classes.resolve("quorumbook/labs");
+        SortedSet<String> lines = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.toList()) {
+                String name = root.relativize(file).toString().replace(File.separatorChar, '.');
+                if (API_CLASS.matcher(name).matches()) {
+                    lines.addAll(of(Class.forName(
+                            ROOT + name.replaceFirst("\\.class$", ""), false, ApiListing.class.getClassLoader())));
+                }
+            }
+        }
+        return lines;
+    }
+
+    static List<String> of(Class<?> type) {
+        if (!isVisible(type.getModifiers())) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        supertypes(type)
+                .filter(each -> isVisible(each.getModifiers()))
+                .forEach(each -> lines.add(": is " + each.getName()));
+        visible(type.getDeclaredConstructors()).forEach(each -> lines.add(line(each, "new" + parameters(each))));
+        supertypes(type).filter(each -> each.getName().startsWith(ROOT)).forEach(owner -> {
+            visible(owner.getDeclaredFields())
+                    .forEach(each -> lines.add(line(each, each.getGenericType().getTypeName() + " " + each.getName())));
+            visible(owner.getDeclaredMethods())
+                    .filter(each -> !Set.of("equals", "hashCode", "toString").contains(each.getName()))
+                    .forEach(each -> lines.add(line(
+                            each,
+                            each.getGenericReturnType().getTypeName() + " " + each.getName() + parameters(each))));
+        });
+        if (!Modifier.isFinal(type.getModifiers()) && !type.isSealed()) {
+            lines.add(EXTENSIBLE);
+            Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
+                    .filter(each -> Modifier.isAbstract(each.getModifiers()))
+                    .forEach(each -> lines.add(MUST_IMPLEMENT + each.getName() + parameters(each)));
+        }
+        return lines.stream()
+                .map(line -> (type.getName() + line).replace(ROOT, "").replace("java.lang.", ""))
+                .toList();
+    }
+
+    private static Stream<Class<?>> supertypes(Class<?> type) {
+        Stream<Class<?>> parents =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(
+                Stream.of(type),
+                parents.filter(each -> each != Object.class && each != Record.class)
+                        .flatMap(ApiListing::supertypes));
+    }
+
+    private static <M extends Member> Stream<M> visible(M[] members) {
+        return Stream.of(members).filter(each -> isVisible(each.getModifiers()) && !each.isSynthetic());
+    }
+
+    private static boolean isVisible(int modifiers) {
+        return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    }
+
+    private static String line(Member member, String signature) {
+        return ": "
+                + (Modifier.toString(member.getModifiers() & (Modifier.PROTECTED | Modifier.STATIC)) + " " + signature)
+                        .strip();
+    }
+
+    private static String parameters(Executable executable) {
+        return Stream.of(executable.getGenericParameterTypes())
+                .map(Type::getTypeName)
+                .collect(Collectors.joining(", ", "(", executable.isVarArgs() ? "...)" : ")"));
+    }
+}

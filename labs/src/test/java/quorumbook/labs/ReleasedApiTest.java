@@ -1,0 +1,61 @@
+package quorumbook.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Courses are compiled against this API. Never edit the listing of a release: add and deprecate instead. */
+class ReleasedApiTest {
+    private static final Path LABS = Path.of(System.getProperty("quorumbook.home"), "labs");
+
+    public interface Before {
+        void kept();
+
+        void changed(List<String> names);
+    }
+
+    public interface After {
+        default void kept() {}
+
+        default void changed(List<Integer> numbers) {}
+
+        void required();
+    }
+
+    @Test
+    void nothingThatWasReleasedIsBroken() throws Exception {
+        List<String> released = Files.readAllLines(LABS.resolve("src/test/resources/released-api.txt"));
+
+        assertThat(released).contains("Lab" + ApiListing.EXTENSIBLE);
+        assertThat(breaks(released, ApiListing.of(LABS.resolve("target/classes"))))
+                .isEmpty();
+    }
+
+    @Test
+    void aChangedSignatureAndANewAbstractMethodAreBreaks() {
+        List<String> before = ApiListing.of(Before.class).stream()
+                .map(line -> line.replace("Before", "After"))
+                .toList();
+
+        assertThat(breaks(before, ApiListing.of(After.class)))
+                .containsOnly(
+                        "removed: ReleasedApiTest$After: void changed(java.util.List<String>)",
+                        "added: ReleasedApiTest$After: must implement required()");
+    }
+
+    private static List<String> breaks(Collection<String> released, Collection<String> current) {
+        Stream<String> removed = released.stream()
+                .filter(line -> !line.contains(ApiListing.MUST_IMPLEMENT) && !current.contains(line))
+                .map(line -> "removed: " + line);
+        Stream<String> added = current.stream()
+                .filter(line -> line.contains(ApiListing.MUST_IMPLEMENT) && !released.contains(line))
+                .filter(line -> released.contains(line.substring(0, line.indexOf(':')) + ApiListing.EXTENSIBLE))
+                .map(line -> "added: " + line);
+        return Stream.concat(removed, added).toList();
+    }
+}

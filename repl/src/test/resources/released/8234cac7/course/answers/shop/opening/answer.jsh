@@ -1,0 +1,2 @@
+zk set $shop open
+zk create $shop/apples $apples

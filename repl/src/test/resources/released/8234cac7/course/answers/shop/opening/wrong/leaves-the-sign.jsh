@@ -1,0 +1,3 @@
+// caught by: shop-is-open
+// Stocks the apples and leaves the sign at closed.
+zk create $shop/apples $apples
