@@ -66,6 +66,8 @@
         <fastexcel.version>0.20.2</fastexcel.version>
         <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
         <juniversalchardet.version>2.5.2</juniversalchardet.version>
+        <!-- Instruments the learner's classes for the fault search. -->
+        <asm.version>9.10.1</asm.version>
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -261,6 +263,11 @@
                 <groupId>org.apache.maven.surefire</groupId>
                 <artifactId>surefire-report-parser</artifactId>
                 <version>${surefire-report-parser.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm</artifactId>
+                <version>${asm.version}</version>
             </dependency>
             <dependency>
                 <groupId>de.siegmar</groupId>

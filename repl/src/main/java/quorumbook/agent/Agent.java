@@ -23,7 +23,7 @@ public final class Agent {
     private final FrameOutput out = new FrameOutput(new FileOutputStream(FileDescriptor.out));
     private final Printed printed = new Printed(out);
     private final Typed typed = new Typed(out);
-    private final Commands commands = new Commands(typed, this::drain);
+    private final Commands commands = new Commands(new SnippetLoader(Optional.empty()), typed, this::drain);
     private final BlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>();
     private Optional<Doors> doors = Optional.empty();
 
@@ -40,8 +40,9 @@ public final class Agent {
         System.setErr(printed.stream(Channel.ERR));
         System.setIn(typed);
         printed.start();
-        Given.eventsGoTo(this::happened);
-        Reports.goTo(this::reported);
+        Given.eventsGoTo(sentence -> send(Channel.EVENT, sentence.getBytes(StandardCharsets.UTF_8)));
+        Reports.goTo(report -> send(Channel.REPORT, report));
+        Instances.sendResultsTo(result -> send(Channel.RESULT, result.bytes()));
         Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "quorumbook-leave"));
         daemon(this::performAll, "quorumbook-commands");
         out.greet();
@@ -99,17 +100,9 @@ public final class Agent {
         }
     }
 
-    private void happened(String sentence) {
+    private void send(Channel channel, byte[] payload) {
         try {
-            out.write(Channel.EVENT, sentence.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            Runtime.getRuntime().halt(0);
-        }
-    }
-
-    private void reported(byte[] report) {
-        try {
-            out.write(Channel.REPORT, report);
+            out.write(channel, payload);
         } catch (IOException e) {
             Runtime.getRuntime().halt(0);
         }

@@ -25,5 +25,7 @@ public enum Channel {
     /** From the agent: the JVM is shutting down in good order. */
     LEAVING,
     /** Both ways: a {@link Passage}, which carries the connections of a JVM that has no network. */
-    PASSAGE
+    PASSAGE,
+    /** From the agent: an {@link InstanceResult}. */
+    RESULT
 }

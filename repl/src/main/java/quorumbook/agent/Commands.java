@@ -5,15 +5,13 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Does what the other side tells it, one command after the other. */
 final class Commands {
-    private final SnippetLoader loader = new SnippetLoader();
+    private final SnippetLoader loader;
     private final Typed typed;
     private final Runnable onTaskEnded;
     private Optional<ToolExit> exit = Optional.empty();
@@ -23,7 +21,8 @@ final class Commands {
     private volatile int stopped;
     private boolean guardsSockets;
 
-    Commands(Typed typed, Runnable onTaskEnded) {
+    Commands(SnippetLoader loader, Typed typed, Runnable onTaskEnded) {
+        this.loader = loader;
         this.typed = typed;
         this.onTaskEnded = onTaskEnded;
     }
@@ -48,6 +47,12 @@ final class Commands {
                 case RUN -> runTool(Text.read(in), texts(in));
                 case CONNECT -> connect(in);
                 case SESSION -> Message.of(Answer.VALUE, Long.toString(Given.session()));
+                case OPEN_INSTANCE -> {
+                    guardSockets();
+                    yield Instances.open(in, typed);
+                }
+                case CALL_INSTANCE -> Instances.call(in);
+                case STOP_INSTANCE -> Instances.stop(in);
                 case CLOSE -> {
                     Given.close();
                     yield Message.of(Answer.DONE, "");
@@ -125,22 +130,20 @@ final class Commands {
     }
 
     private byte[] connect(DataInputStream in) throws IOException {
-        String connectString = Text.read(in);
-        String bootstrapServers = Text.read(in);
-        Map<String, String> values = new LinkedHashMap<>();
-        int count = in.readInt();
-        for (int i = 0; i < count; i++) {
-            values.put(Text.read(in), Text.read(in));
-        }
+        Environment environment = Environment.read(in);
+        guardSockets();
+        Given.connect(environment.connectString(), environment.bootstrapServers(), environment.values());
+        return Message.of(Answer.DONE, "");
+    }
+
+    private void guardSockets() {
         if (!guardsSockets) {
             guardsSockets = true;
             UsualAddresses.guardSockets();
         }
-        Given.connect(connectString, bootstrapServers, values);
-        return Message.of(Answer.DONE, "");
     }
 
-    private static List<String> texts(DataInputStream in) throws IOException {
+    static List<String> texts(DataInputStream in) throws IOException {
         List<String> texts = new ArrayList<>();
         int count = in.readInt();
         for (int i = 0; i < count; i++) {

@@ -30,9 +30,16 @@ public final class Given {
      * @throws IllegalArgumentException when there is none of that name
      */
     public static String value(String name) {
-        return Optional.ofNullable(values.get(name))
+        Map<String, String> given = environment().values();
+        return Optional.ofNullable(given.get(name))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "no value is given as \"" + name + "\"; given are " + new TreeSet<>(values.keySet())));
+                        "no value is given as \"" + name + "\"; given are " + new TreeSet<>(given.keySet())));
+    }
+
+    private static Environment environment() {
+        return Instance.ofCaller()
+                .map(Instance::environment)
+                .orElse(new Environment(connectString, bootstrapServers, values));
     }
 
     static void eventsGoTo(Consumer<String> consumer) {
@@ -52,12 +59,12 @@ public final class Given {
 
     /** Where this JVM reaches the ensemble; empty where the cluster has no ZooKeeper. */
     public static String connectString() {
-        return connectString;
+        return environment().connectString();
     }
 
     /** Where this JVM reaches the brokers; empty where the cluster has no Kafka. */
     public static String bootstrapServers() {
-        return bootstrapServers;
+        return environment().bootstrapServers();
     }
 
     static void opened(Optional<Connection> zooKeeperConnection, Optional<Connection> kafkaConnection) {

@@ -84,6 +84,11 @@ public final class GivenKafka {
     }
 
     private static <T extends AutoCloseable> T kept(T client) {
+        Optional<Instance> instance = Instance.ofCaller();
+        if (instance.isPresent()) {
+            instance.get().onStop(() -> close(client));
+            return client;
+        }
         OPEN.add(client);
         Given.opened(Optional.empty(), Optional.of(new Given.Connection() {
             @Override

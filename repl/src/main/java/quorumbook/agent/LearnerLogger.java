@@ -1,5 +1,6 @@
 package quorumbook.agent;
 
+import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.Marker;
@@ -12,11 +13,13 @@ import org.slf4j.helpers.NOPLogger;
  * Prints what the learner's own code logs at INFO and above, and nothing from the libraries.
  *
  * <p>Both client libraries log their addresses in the client's constructor, before they connect. Neither has another hook
- * that sees every client, so this is where {@link UsualAddresses} refuses one.
+ * that sees every client, so this is where {@link UsualAddresses} refuses one, and where {@link QuickReconnect} is installed.
  */
 final class LearnerLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
     private static final String ZOOKEEPER = "org.apache.zookeeper.ZooKeeper";
+    private static final String CONNECTION = "org.apache.zookeeper.ClientCnxn";
+    private static final String OPENING_SOCKET = "Opening socket connection to server {}.";
     private static final String CONNECTING = "Initiating client connection, connectString=";
 
     private LearnerLogger(String name) {
@@ -25,7 +28,7 @@ final class LearnerLogger extends LegacyAbstractLogger {
 
     static Logger named(String name) {
         boolean isLibrary = name.startsWith("org.apache.") || name.startsWith("io.netty.");
-        return isLibrary && !name.equals(ZOOKEEPER) && !isKafkaConfiguration(name)
+        return isLibrary && !name.equals(ZOOKEEPER) && !name.equals(CONNECTION) && !isKafkaConfiguration(name)
                 ? NOPLogger.NOP_LOGGER
                 : new LearnerLogger(name);
     }
@@ -41,6 +44,14 @@ final class LearnerLogger extends LegacyAbstractLogger {
             @Nullable String pattern,
             Object @Nullable [] arguments,
             @Nullable Throwable thrown) {
+        if (name.equals(CONNECTION)) {
+            if (OPENING_SOCKET.equals(pattern)
+                    && arguments != null
+                    && arguments[0] instanceof InetSocketAddress server) {
+                Instances.withZooKeeperPort(server.getPort()).ifPresent(QuickReconnect::install);
+            }
+            return;
+        }
         String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
         if (name.equals(ZOOKEEPER)) {
             if (message.startsWith(CONNECTING)) {

@@ -15,5 +15,11 @@ public enum Op {
     /** Tell the id of the session that {@code zk} has. */
     SESSION,
     /** Close what is connected, to be ended next. */
-    CLOSE
+    CLOSE,
+    /** Create an {@link Instance}: its id, then the operands of {@link #CONNECT}. */
+    OPEN_INSTANCE,
+    /** Begin an {@link InstanceCall}. Its result arrives on {@link Channel#RESULT}. */
+    CALL_INSTANCE,
+    /** Stop an instance: its id. */
+    STOP_INSTANCE
 }

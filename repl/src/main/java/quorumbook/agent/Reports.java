@@ -1,9 +1,12 @@
 package quorumbook.agent;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -13,15 +16,19 @@ import java.util.function.Consumer;
  */
 public final class Reports {
     private static final BlockingQueue<byte[]> LEAVING = new LinkedBlockingQueue<>();
-    // One report at a time: guards number, and the order of reports is that of their numbers.
-    private static final ReentrantLock TURN = new ReentrantLock(true);
-    private static int number;
-    private static volatile int returned;
-    private static volatile Optional<Awaited> awaited = Optional.empty();
+    private static final AtomicInteger LAST_NUMBER = new AtomicInteger();
+    private static final Map<Integer, CountDownLatch> AWAITED = new ConcurrentHashMap<>();
+    private static final Reports OF_THE_JVM = new Reports(0);
 
-    private record Awaited(int number, CountDownLatch heard) {}
+    private final int instance;
+    // A program makes one report at a time. The lock guards sent.
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private int sent;
+    private volatile int returned;
 
-    private Reports() {}
+    Reports(int instance) {
+        this.instance = instance;
+    }
 
     /** By a thread of ours: one of the learner's may be stopped in the middle of a frame. */
     static void goTo(Consumer<byte[]> channel) {
@@ -42,25 +49,28 @@ public final class Reports {
 
     /** Returns once it was taken in; an interrupt is kept for later. */
     public static void report(String what, String value) {
+        Instance.ofCaller().map(Instance::reports).orElse(OF_THE_JVM).send(String.valueOf(what), String.valueOf(value));
+    }
+
+    private void send(String what, String value) {
         int returnedBefore = returned;
-        TURN.lock();
+        turn.lock();
         try {
-            int overlaps = number - returnedBefore;
-            number++;
-            Awaited receipt = new Awaited(number, new CountDownLatch(1));
-            awaited = Optional.of(receipt);
-            LEAVING.add(new Reported(number, String.valueOf(what), String.valueOf(value), overlaps).bytes());
-            await(receipt.heard());
+            int overlaps = sent - returnedBefore;
+            sent++;
+            int number = LAST_NUMBER.incrementAndGet();
+            CountDownLatch heard = new CountDownLatch(1);
+            AWAITED.put(number, heard);
+            LEAVING.add(new Reported(number, what, value, overlaps, instance).bytes());
+            await(heard);
         } finally {
-            returned = number;
-            TURN.unlock();
+            returned = sent;
+            turn.unlock();
         }
     }
 
     static void heard(byte[] receipt) {
-        int heard = Reported.number(receipt);
-        awaited.filter(each -> each.number() == heard)
-                .ifPresent(each -> each.heard().countDown());
+        Optional.ofNullable(AWAITED.remove(Reported.number(receipt))).ifPresent(CountDownLatch::countDown);
     }
 
     private static void await(CountDownLatch heard) {

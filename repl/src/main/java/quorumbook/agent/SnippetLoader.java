@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class SnippetLoader extends ClassLoader {
     private final Map<String, byte[]> waiting = new ConcurrentHashMap<>();
 
-    SnippetLoader() {
+    private final Optional<Instance> instance;
+
+    SnippetLoader(Optional<Instance> instance) {
         super("learner", ClassLoader.getSystemClassLoader());
+        this.instance = instance;
+    }
+
+    /** Empty for a program that has the JVM to itself. */
+    Optional<Instance> instance() {
+        return instance;
     }
 
     void declare(String name, byte[] bytes) {

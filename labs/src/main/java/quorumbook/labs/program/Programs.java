@@ -31,4 +31,9 @@ public interface Programs {
 
     /** Says that so many copies will soon be wanted at once, so that their JVMs can be started meanwhile. */
     default void expect(int copies) {}
+
+    /** For many short runs of the program. The JVM starts with the first of them. */
+    default SharedJvm share() throws NotRunnableException {
+        throw new NotRunnableException("programs cannot share a JVM here");
+    }
 }

@@ -1,10 +1,13 @@
 package quorumbook.repl.engine;
 
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.agent.Text;
 
 /**
  * What the learner's Java is connected to.
@@ -49,5 +52,15 @@ public record Connections(
 
     boolean hasKafka() {
         return !bootstrapServers.isEmpty();
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        Text.write(out, connectString);
+        Text.write(out, bootstrapServers);
+        out.writeInt(given.size());
+        for (Map.Entry<String, String> value : given.entrySet()) {
+            Text.write(out, value.getKey());
+            Text.write(out, value.getValue());
+        }
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,14 +19,11 @@ import quorumbook.agent.Message;
 import quorumbook.agent.Op;
 import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
-import quorumbook.agent.Thrown;
-import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Report;
 import quorumbook.repl.jvm.ChildJvm;
-import quorumbook.repl.jvm.Ending;
 import quorumbook.repl.jvm.JvmEnded;
 
 /** One copy of the learner's program, from the moment when its JVM, forked ahead, is told what to be. */
@@ -102,14 +98,10 @@ final class Copy implements Program {
         try {
             over.complete(endOf(compiled, first));
         } catch (JvmEnded e) {
-            Ending how = e.ending();
             if (killed) {
-                over.complete(new End.JvmGone("was killed (SIGKILL)"));
-            } else if (how.started() && (how.orderly() || !how.taken())) {
-                over.complete(new End.JvmGone(how.inWords()));
+                over.complete(CallEnds.KILLED);
             } else {
-                String perhaps = how.killed() ? " Is memory short?" : "";
-                fail("The JVM of " + client + " " + how.inWords() + "." + perhaps, e);
+                CallEnds.completeWithExit(over, client, e.ending());
             }
         } catch (IOException | RuntimeException e) {
             fail(client + " could not be told its program: " + e.getMessage(), e);
@@ -134,7 +126,7 @@ final class Copy implements Program {
         }
         for (byte[] each : first.isPresent() ? compiled.initializers() : List.<byte[]>of()) {
             // One that throws leaves its variable empty, as at the prompt: it may be of an exercise before this one.
-            if (end(jvm.command(each)) instanceof End.JvmGone gone) {
+            if (CallEnds.ofReply(jvm.command(each)) instanceof End.JvmGone gone) {
                 return gone;
             }
         }
@@ -144,7 +136,7 @@ final class Copy implements Program {
     private End invoke(List<byte[]> invocations) throws JvmEnded, IOException {
         End end = new End.Returned("");
         for (byte[] each : invocations) {
-            end = end(jvm.command(each));
+            end = CallEnds.ofReply(jvm.command(each));
         }
         return end;
     }
@@ -160,30 +152,6 @@ final class Copy implements Program {
                 throw new IOException(answer + ": " + Text.read(in));
             }
         }
-    }
-
-    private static End end(byte[] reply) throws IOException {
-        try (DataInputStream in = Message.open(reply)) {
-            Answer answer = Answer.read(in);
-            return switch (answer) {
-                case VALUE -> new End.Returned(value(Text.read(in)));
-                case THROWN -> new End.Threw(inWords(Thrown.read(in)));
-                case UNRESOLVED -> new End.Threw("an error: it calls a method that is not complete yet");
-                case STOPPED -> new End.JvmGone("was stopped");
-                default -> throw new IOException(answer + ": " + Text.read(in));
-            };
-        }
-    }
-
-    /** What has no value leaves this. */
-    private static String value(String text) {
-        return text.equals("null") ? "" : text;
-    }
-
-    private static String inWords(Thrown thrown) {
-        String name = thrown.className();
-        String simple = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
-        return simple + thrown.message().map(text -> ": " + text).orElse("");
     }
 
     private synchronized void reported(Reported reported) {
@@ -212,26 +180,12 @@ final class Copy implements Program {
 
     @Override
     public Optional<End> end() {
-        try {
-            return Optional.ofNullable(over.getNow(null));
-        } catch (CompletionException e) {
-            throw ofOurs(Cause.of(e));
-        }
+        return CallEnds.now(over);
     }
 
     @Override
     public Optional<End> awaitEnd(Duration patience) throws InterruptedException {
-        try {
-            return Optional.of(over.get(patience.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (TimeoutException e) {
-            return Optional.empty();
-        } catch (ExecutionException e) {
-            throw ofOurs(Cause.of(e));
-        }
-    }
-
-    private static RuntimeException ofOurs(Throwable why) {
-        return why instanceof RuntimeException known ? known : new ClusterException(String.valueOf(why), why);
+        return CallEnds.await(over, patience);
     }
 
     @Override
@@ -243,7 +197,7 @@ final class Copy implements Program {
     public void kill() throws InterruptedException {
         killed = true;
         jvm.killAndWait();
-        over.complete(new End.JvmGone("was killed (SIGKILL)"));
+        over.complete(CallEnds.KILLED);
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -203,15 +202,7 @@ final class LearnerJvm implements AutoCloseable {
     }
 
     static byte[] connection(Connections connections) {
-        return Message.of(Op.CONNECT, out -> {
-            Text.write(out, connections.connectString());
-            Text.write(out, connections.bootstrapServers());
-            out.writeInt(connections.given().size());
-            for (Map.Entry<String, String> given : connections.given().entrySet()) {
-                Text.write(out, given.getKey());
-                Text.write(out, given.getValue());
-            }
-        });
+        return Message.of(Op.CONNECT, connections::writeTo);
     }
 
     private final class Hearing implements Listener {

@@ -6,20 +6,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
 
 /** Runs copies of what the learner has defined, each in a JVM of the pool; whatever runs ends with this. */
 public final class LearnerPrograms implements AutoCloseable {
     private final WarmPool pool;
     private final Supplier<LearnerJava> java;
 
+    private final List<HostJvms> shared = new CopyOnWriteArrayList<>();
     // Guarded by this.
     private final List<Copy> running = new ArrayList<>();
     private boolean closed;
@@ -41,16 +46,22 @@ public final class LearnerPrograms implements AutoCloseable {
      * @param others addresses that servers tell of, {@code host:port} each
      */
     public Programs of(Map<String, String> given, Set<String> others, Clock clock) {
+        Function<Reach, Connections> connections =
+                reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
+        Copy.CallCompiler compiler = call -> java.get().compile(call);
         return new Programs() {
             @Override
             public Program start(String client, Reach reach, String call, Consumer<Report> sink)
                     throws NotRunnableException {
-                Connections connections =
-                        new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
-                Compiled compiled = java.get().compile(call);
-                Copy.Task task =
-                        new Copy.Task(connections, compiled, next -> java.get().compile(next));
+                Copy.Task task = new Copy.Task(connections.apply(reach), compiler.compile(call), compiler);
                 return LearnerPrograms.this.start(client, task, clock, sink);
+            }
+
+            @Override
+            public SharedJvm share() {
+                HostJvms hosts = new HostJvms(pool, compiler, connections, clock, LearnerPrograms.this::closed);
+                shared.add(hosts);
+                return hosts;
             }
 
             @Override
@@ -75,18 +86,32 @@ public final class LearnerPrograms implements AutoCloseable {
     }
 
     private synchronized void closed(Copy copy) {
-        if (running.remove(copy) && running.isEmpty()) {
+        if (running.remove(copy)) {
+            refillIfIdle();
+        }
+    }
+
+    private synchronized void closed(HostJvms hosts) {
+        if (shared.remove(hosts)) {
+            refillIfIdle();
+        }
+    }
+
+    private void refillIfIdle() {
+        if (running.isEmpty() && shared.isEmpty()) {
             pool.refillSoon();
         }
     }
 
     /** The processor time that the copies which run now have used so far, as far as this machine tells. */
     public Duration cpuOfCopies() {
-        return copies().stream().map(Copy::cpu).reduce(Duration.ZERO, Duration::plus);
+        return Stream.concat(copies().stream().map(Copy::cpu), shared.stream().map(HostJvms::cpu))
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Ends every copy that still runs, by force. */
     public void endAll() {
+        shared.forEach(HostJvms::close);
         copies().forEach(copy -> {
             try {
                 copy.kill();

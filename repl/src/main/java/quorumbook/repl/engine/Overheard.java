@@ -2,6 +2,7 @@ package quorumbook.repl.engine;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import quorumbook.agent.InstanceResult;
 import quorumbook.agent.Reported;
 import quorumbook.repl.jvm.Ending;
 import quorumbook.repl.jvm.Listener;
@@ -13,6 +14,12 @@ final class Overheard implements Listener {
     // Guarded by itself.
     private final StringBuilder printed = new StringBuilder();
     private volatile Consumer<Reported> reports = reported -> {};
+
+    private volatile Consumer<InstanceResult> results = result -> {};
+
+    void resultsGoTo(Consumer<InstanceResult> listener) {
+        results = listener;
+    }
 
     void reportsGoTo(Consumer<Reported> listener) {
         reports = listener;
@@ -57,5 +64,10 @@ final class Overheard implements Listener {
     @Override
     public void ended(Ending ending) {
         // Whoever asks it something next will see.
+    }
+
+    @Override
+    public void result(InstanceResult result) {
+        results.accept(result);
     }
 }

@@ -8,6 +8,7 @@ import quorumbook.agent.Channel;
 import quorumbook.agent.Frame;
 import quorumbook.agent.FrameInput;
 import quorumbook.agent.FrameOutput;
+import quorumbook.agent.InstanceResult;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
 
@@ -89,6 +90,7 @@ final class Hearing {
             case EVENT -> listener.event(new String(frame.payload(), StandardCharsets.UTF_8));
             case REPORT -> allowance.mayGoOn(attendant.report(frame.payload()), Limit.OUTPUT);
             case ASK -> allowance.mayGoOn(attendant.question(), Limit.OUTPUT);
+            case RESULT -> listener.result(InstanceResult.read(frame.payload()));
             case LEAVING -> leave();
             default -> throw new IOException("not for a workbook: " + frame.channel());
         }

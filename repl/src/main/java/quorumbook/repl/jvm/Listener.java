@@ -1,6 +1,7 @@
 package quorumbook.repl.jvm;
 
 import java.util.Optional;
+import quorumbook.agent.InstanceResult;
 import quorumbook.agent.Reported;
 
 /** Hears what a JVM says by itself. Called on threads of the JVM's connection; must not wait for the JVM. */
@@ -19,4 +20,7 @@ public interface Listener {
 
     /** The JVM is gone and nobody was waiting for an answer of it. */
     void ended(Ending ending);
+
+    /** A call has ended in an instance. Only the JVMs of a fault search have instances. */
+    default void result(InstanceResult result) {}
 }

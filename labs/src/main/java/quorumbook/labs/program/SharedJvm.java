@@ -1,0 +1,11 @@
+package quorumbook.labs.program;
+
+/**
+ * Starts programs as instances in one JVM, each with its own variables, threads and clients. An instance starts in milliseconds.
+ * It cannot be paused, and {@link Program#kill} only stops its code: disconnect it first to make that a crash.
+ */
+public interface SharedJvm extends Programs, AutoCloseable {
+    /** Ends the JVM, with all of its instances. */
+    @Override
+    void close();
+}
