@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.zookeeper.ZooKeeper;
@@ -44,6 +45,8 @@ public final class Bench implements AutoCloseable {
     private volatile Optional<Shelf> shelf = Optional.empty();
     private volatile Progress progress = Progress.silent();
     private volatile boolean lateWork;
+    private volatile BooleanSupplier cancelled = () -> false;
+    private volatile Optional<Bench> clientOwner = Optional.empty();
     private Optional<ZooKeeper> zooKeeper = Optional.empty();
     private Optional<Admin> admin = Optional.empty();
 
@@ -53,6 +56,15 @@ public final class Bench implements AutoCloseable {
         this.clock = clock;
         this.begun = clock.instant();
         this.journal = new Journal(given, clock);
+    }
+
+    /** A bench for one case of a fault search. It has a history of its own, and uses this bench's clients. */
+    public Bench forCase(BooleanSupplier isCancelled) {
+        Bench child = new Bench(cluster, given, clock);
+        child.programs = programs;
+        child.cancelled = isCancelled;
+        child.clientOwner = Optional.of(this);
+        return child;
     }
 
     public Cluster cluster() {
@@ -79,7 +91,7 @@ public final class Bench implements AutoCloseable {
 
     /** Begins to wait for something of the learner's program. */
     public Patience patience() {
-        return Patience.begin(programs()::cpu);
+        return Patience.begin(programs()::cpu).cancelledWhen(cancelled);
     }
 
     /** Lends what runs the learner's own program. */
@@ -175,6 +187,9 @@ public final class Bench implements AutoCloseable {
      * @throws ClusterException if no server serves within 10 s
      */
     public synchronized ZooKeeper zooKeeper() throws InterruptedException {
+        if (clientOwner.isPresent()) {
+            return clientOwner.get().zooKeeper();
+        }
         requireRunning(NodeId.Kind.ZK, "ZooKeeper server");
         if (zooKeeper.isPresent() && !zooKeeper.get().getState().isAlive()) {
             zooKeeper.get().close();
@@ -223,6 +238,9 @@ public final class Bench implements AutoCloseable {
 
     /** Our own Kafka admin client, opened on first use; its calls end within 10 s. */
     public synchronized Admin admin() {
+        if (clientOwner.isPresent()) {
+            return clientOwner.get().admin();
+        }
         requireRunning(NodeId.Kind.KAFKA, "broker");
         if (admin.isEmpty()) {
             Properties properties = new Properties();

@@ -117,6 +117,11 @@ public interface Lab {
 
     List<Check> checks();
 
+    /** The same checks, as they apply to this history. One that an earlier version of the trial recorded may need other judges. */
+    default List<Check> checksFor(History history) {
+        return checks();
+    }
+
     /** Lines of figures from the last trial, such as a chart. They are shown above the verdict and are no part of it. */
     default List<String> measurements(History history) {
         return List.of();

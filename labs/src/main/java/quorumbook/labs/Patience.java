@@ -2,6 +2,7 @@ package quorumbook.labs;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import quorumbook.labs.await.Eventually;
@@ -18,6 +19,7 @@ public final class Patience {
     private final Supplier<Duration> own;
     private final Duration before;
     private final Pace pace;
+    private BooleanSupplier cancelled = () -> false;
 
     private Patience(Supplier<Duration> own, Duration before, Pace pace) {
         this.own = own;
@@ -39,6 +41,12 @@ public final class Patience {
         return new Patience(own, own.get(), pace);
     }
 
+    /** Once the condition holds, each wait ends as if the thread had been interrupted. */
+    Patience cancelledWhen(BooleanSupplier condition) {
+        cancelled = condition;
+        return this;
+    }
+
     /** As {@link Eventually#holds}. */
     public boolean holds(Duration longest, Callable<Boolean> condition) throws InterruptedException {
         return look(longest, condition, Boolean::booleanValue).satisfied();
@@ -50,6 +58,9 @@ public final class Patience {
         return Eventually.look(
                 longest,
                 () -> {
+                    if (cancelled.getAsBoolean()) {
+                        throw new InterruptedException("The case was cancelled.");
+                    }
                     goesOn();
                     return look.call();
                 },

@@ -18,7 +18,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
     public static Report of(Lab lab, History history) {
         Map<String, Verdict> said = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
-        for (Check check : lab.checks()) {
+        for (Check check : lab.checksFor(history)) {
             Verdict verdict = judge(check, history, said);
             said.put(check.id(), verdict);
             judged.add(new Judged(check, verdict));

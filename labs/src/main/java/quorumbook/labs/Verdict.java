@@ -69,6 +69,9 @@ public sealed interface Verdict {
         if (event instanceof Event.Called call) {
             return call.timeout();
         }
+        if (event instanceof Event.Violated violation) {
+            return violation.timeout();
+        }
         if (event instanceof Event.Awaited wait) {
             return wait.timeout();
         }

@@ -37,6 +37,7 @@ public final class ClientLink implements AutoCloseable {
     private final Gate gate = new Gate();
     private final Function<Gate, Conversation> conversation;
     private final AtomicLong refusals = new AtomicLong();
+    private volatile boolean disconnected;
     // Guarded by this.
     private final List<ClientConnection> connections = new ArrayList<>();
     private Optional<Disturbance> disturbance = Optional.empty();
@@ -293,7 +294,7 @@ public final class ClientLink implements AutoCloseable {
     private void connect(Socket caller) throws IOException {
         Socket called = new Socket();
         try {
-            if (!gate.isCut()) {
+            if (!gate.isCut() && !disconnected) {
                 called.connect(new InetSocketAddress(target.host(), target.port()), (int) PATIENCE.toMillis());
                 ClientConnection connection = new ClientConnection(caller, called, gate, conversation.apply(gate));
                 add(connection);
@@ -310,9 +311,27 @@ public final class ClientLink implements AutoCloseable {
     private synchronized void add(ClientConnection connection) throws IOException {
         open();
         connections.add(connection);
-        connection.start();
-        if (gate.isCut() || door.isClosed()) {
+        if (gate.isCut() || disconnected || door.isClosed()) {
             connection.hangUp();
+        } else {
+            connection.start();
+        }
+    }
+
+    void disconnect() {
+        disconnected = true;
+        hangUpAll();
+    }
+
+    void closeSessions() {
+        try {
+            for (Handshake handshake : handshakes()) {
+                if (handshake.asked() == 0) {
+                    SessionTheft.close(target, handshake.granted(), handshake.password());
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("The sessions on {} are left to expire.", node, e);
         }
     }
 

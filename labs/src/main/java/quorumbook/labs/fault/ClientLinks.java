@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
@@ -20,6 +22,11 @@ public final class ClientLinks implements AutoCloseable {
 
     /** Opens them all; what clients are told of brokers leads to these links too. */
     public static ClientLinks to(Cluster cluster) {
+        return to(cluster, node -> Optional.empty());
+    }
+
+    /** The same, with an interceptor on the links to some servers. */
+    public static ClientLinks to(Cluster cluster, Function<NodeId, Optional<? extends Interceptor>> interceptors) {
         Map<NodeId, ClientLink> links = new LinkedHashMap<>();
         Map<Integer, Integer> ports = new HashMap<>();
         BrokerNames names = new BrokerNames(ports);
@@ -27,17 +34,38 @@ public final class ClientLinks implements AutoCloseable {
             NodeId node = spec.id();
             if (node.kind() != NodeId.Kind.CONTROLLER) {
                 ClientLink link = ClientLink.open(
-                        node,
-                        cluster.client(node),
-                        gate -> node.kind() == NodeId.Kind.ZK
-                                ? new ZooKeeperConversation(gate)
-                                : new KafkaConversation(gate, names));
+                        node, cluster.client(node), gate -> conversation(node, gate, names, interceptors.apply(node)));
                 links.put(node, link);
                 ports.put(cluster.client(node).port(), link.endpoint().port());
             }
         }
         links.values().forEach(ClientLink::start);
         return new ClientLinks(links);
+    }
+
+    private static Conversation conversation(
+            NodeId node, Gate gate, BrokerNames names, Optional<? extends Interceptor> interceptor) {
+        if (node.kind() == NodeId.Kind.ZK) {
+            ZooKeeperConversation relay = new ZooKeeperConversation(gate);
+            return interceptor.isPresent() ? new InterceptedZooKeeper(relay, interceptor.get()) : relay;
+        }
+        Conversation relay = new KafkaConversation(gate, names);
+        return interceptor.isPresent() ? new InterceptedKafka(relay, interceptor.get()) : relay;
+    }
+
+    /** Drops all connections with what is on its way, and refuses new ones from now on. The ports stay bound. */
+    public void disconnect() {
+        links.values().forEach(ClientLink::disconnect);
+    }
+
+    /** Closes the ZooKeeper sessions that were opened through these links. One whose server does not answer is left to expire. */
+    public void closeSessions() {
+        links.values().forEach(ClientLink::closeSessions);
+    }
+
+    /** The number of requests on all links together. */
+    public long requests() {
+        return links.values().stream().mapToLong(ClientLink::requests).sum();
     }
 
     /** The link to that server. */

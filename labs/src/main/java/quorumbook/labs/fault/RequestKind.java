@@ -2,6 +2,8 @@ package quorumbook.labs.fault;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a client may ask a server, as far as a reply to it is worth losing or holding back. */
 public enum RequestKind {
@@ -40,5 +42,17 @@ public enum RequestKind {
 
     String words() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    static Set<RequestKind> ofZooKeeper(int type) {
+        return Stream.of(values())
+                .filter(kind -> kind.isZooKeepers() && kind.hasCode(type))
+                .collect(Collectors.toSet());
+    }
+
+    static Set<RequestKind> ofKafka(int apiKey) {
+        return Stream.of(values())
+                .filter(kind -> !kind.isZooKeepers() && kind.hasCode(apiKey))
+                .collect(Collectors.toSet());
     }
 }

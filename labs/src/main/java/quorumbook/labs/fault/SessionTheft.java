@@ -1,73 +1,107 @@
 package quorumbook.labs.fault;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooKeeper;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.ConnectResponse;
+import org.apache.zookeeper.proto.RequestHeader;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Proof;
 
-/** Ends a session from outside: a second client takes it over and closes it; a third is told that it has expired. */
+/**
+ * Ends a session from outside: a second connection takes it over and closes it. It speaks the protocol itself, because a ZooKeeper
+ * client takes two threads and 100 ms to close, and a fault search ends hundreds of sessions.
+ */
 final class SessionTheft {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int SOCKET_TIMEOUT_MILLIS = 3_000;
 
     private SessionTheft() {}
 
     static Proof end(Cluster cluster, long session, byte[] password) throws InterruptedException {
         String id = "0x" + Long.toHexString(session);
-        KeeperState first = takeOver(cluster, session, password);
-        if (first != KeeperState.SyncConnected) {
-            throw new ClusterException("Session " + id + " could not be ended: the ensemble answered " + first
-                    + ". Had it expired already?");
-        }
-        KeeperState second = takeOver(cluster, session, password);
-        if (second != KeeperState.Expired) {
-            throw new ClusterException("Session " + id + " was closed, and yet the ensemble answers " + second + ".");
-        }
-        NodeId any = cluster.spec().nodes().stream()
+        List<NodeId> servers = cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
                 .filter(node -> node.kind() == NodeId.Kind.ZK)
-                .findFirst()
-                .orElseThrow();
+                .toList();
+        List<Endpoint> addresses = servers.stream().map(cluster::client).toList();
+        if (!closeOnAny(addresses, session, password)) {
+            throw new ClusterException(
+                    "Session %s could not be ended: the ensemble answered Expired. Had it expired already?"
+                            .formatted(id));
+        }
+        // The owner may have taken the session back before it was closed.
+        if (!Eventually.holds(TIMEOUT, () -> !closeOnAny(addresses, session, password))) {
+            throw new ClusterException("Session %s was closed, but the ensemble still accepts it.".formatted(id));
+        }
         return new Proof(
-                any,
+                servers.get(0),
                 "made to forget a session",
                 Instant.now(),
                 List.of(
                         "a second client took over " + id + " with its password and closed it",
-                        "a third one was answered " + second));
+                        "a third one was answered Expired"));
     }
 
-    /** Connects with that id and password, closes at once, and tells what the ensemble said to it. */
-    private static KeeperState takeOver(Cluster cluster, long session, byte[] password) throws InterruptedException {
-        CompletableFuture<KeeperState> answer = new CompletableFuture<>();
-        try (ZooKeeper client = new ZooKeeper(
-                cluster.connectString(),
-                (int) PATIENCE.toMillis(),
-                event -> {
-                    if (event.getState() != KeeperState.Disconnected && event.getState() != KeeperState.Closed) {
-                        answer.complete(event.getState());
-                    }
-                },
-                session,
-                password)) {
-            return answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new ClusterException(
-                    "No ZooKeeper server answered within " + PATIENCE.toSeconds()
-                            + " s, so no session could be ended. Look at /cluster: is a majority running?",
-                    e);
-        } catch (IOException | ExecutionException e) {
-            throw new ClusterException("Cannot open a ZooKeeper client to " + cluster.connectString(), e);
+    private static boolean closeOnAny(List<Endpoint> servers, long session, byte[] password)
+            throws InterruptedException {
+        AtomicInteger attempts = new AtomicInteger();
+        return Eventually.look(
+                        TIMEOUT,
+                        () -> close(servers.get(attempts.getAndIncrement() % servers.size()), session, password),
+                        any -> true)
+                .last()
+                .orElseThrow(() -> new ClusterException(
+                        "No ZooKeeper server answered within %d s, so no session could be ended. Look at /cluster: is a majority running?"
+                                .formatted(TIMEOUT.toSeconds())));
+    }
+
+    /** Returns whether the session was alive. */
+    static boolean close(Endpoint server, long session, byte[] password) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(server.host(), server.port()), SOCKET_TIMEOUT_MILLIS);
+            socket.setSoTimeout(SOCKET_TIMEOUT_MILLIS);
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            send(socket, new ConnectRequest(0, 0, (int) TIMEOUT.toMillis(), session, password, false));
+            ConnectResponse response = new ConnectResponse();
+            response.deserialize(
+                    BinaryInputArchive.getArchive(new ByteArrayInputStream(in.readNBytes(in.readInt()))), "");
+            if (response.getSessionId() == 0) {
+                return false;
+            }
+            send(socket, new RequestHeader(1, ZooDefs.OpCode.closeSession));
+            // The server replies and disconnects when it has deleted the ephemeral znodes.
+            in.transferTo(OutputStream.nullOutputStream());
+            return true;
         }
+    }
+
+    private static void send(Socket socket, Record record) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        record.serialize(BinaryOutputArchive.getArchive(body), "");
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + body.size())
+                        .putInt(body.size())
+                        .put(body.toByteArray())
+                        .array());
     }
 }

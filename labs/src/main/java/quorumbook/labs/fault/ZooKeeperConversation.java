@@ -119,7 +119,7 @@ final class ZooKeeperConversation implements Conversation {
         Optional.ofNullable(meanwhile.remove(xid)).ifPresent(Runnable::run);
     }
 
-    private Handshake handshake(ByteBuffer reply) {
+    synchronized Handshake handshake(ByteBuffer reply) {
         byte[] password =
                 new byte[Math.max(0, Math.min(reply.getInt(PASSWORD), reply.limit() - PASSWORD - Integer.BYTES))];
         reply.position(PASSWORD + Integer.BYTES).get(password);

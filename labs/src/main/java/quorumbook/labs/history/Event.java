@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Observation;
@@ -221,6 +223,78 @@ public sealed interface Event {
     /** A trial compared a worker's result or report, which {@code subject} names, with the expected value. */
     record Awaited(Instant at, String worker, String subject, String expected, String actual, Optional<Waited> timeout)
             implements Event {}
+
+    /** A fault search ran these cases. If the last one failed, its events follow. */
+    record Searched(Instant at, List<SearchedCase> cases) implements Event {
+        public Searched {
+            cases = List.copyOf(cases);
+        }
+
+        public boolean endedEarly() {
+            return cases.stream().anyMatch(each -> each.outcome() == CaseOutcome.FAILED);
+        }
+
+        /** The number of cases that the program passed. One whose disturbance did not happen tested nothing new. */
+        public long passed() {
+            return cases.stream()
+                    .filter(each ->
+                            each.outcome() == CaseOutcome.PASSED || each.outcome() == CaseOutcome.NOT_REPRODUCED)
+                    .count();
+        }
+    }
+
+    /** @param id names the scenario, the disturbances and their points */
+    record SearchedCase(String id, CaseOutcome outcome) {}
+
+    /** How a case of a search ended. */
+    enum CaseOutcome {
+        PASSED,
+        /** It passed, but the program did not send the request that was to be disturbed. */
+        NOT_REACHED,
+        /** It failed beside other cases, and passed alone. */
+        NOT_REPRODUCED,
+        FAILED
+    }
+
+    /**
+     * A worker's request in a case of a search, at the time of its reply.
+     *
+     * @param reply the error or a short form of the result; empty if the request was lost
+     */
+    record Requested(
+            Instant at,
+            String worker,
+            String operation,
+            String path,
+            String details,
+            boolean watch,
+            boolean ok,
+            String reply)
+            implements Event {
+        /** The details of a transaction name all of its znodes. */
+        public String describe() {
+            return Stream.of(operation, operation.equals("multi") ? "" : path, details, watch ? "+watch" : "")
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    /** A watch event was sent to a worker in a case of a search. */
+    record Notified(Instant at, String worker, String type, String path) implements Event {}
+
+    /** The lab did something in a case of a search. */
+    record Intervened(Instant at, Intervention cause, Sentence what) implements Event {}
+
+    /** Why the lab did something in a case. */
+    enum Intervention {
+        SCENARIO,
+        DISTURBANCE,
+        /** A disturbance that closed the worker's connection. */
+        DISCONNECTION
+    }
+
+    /** Something that must hold in a case of a search did not. */
+    record Violated(Instant at, Sentence expected, Sentence actual, Optional<Waited> timeout) implements Event {}
 
     /** A line of a kept history that we do not understand, so that nobody takes the history for the whole of it. */
     record Unread(Instant at, String kind, String line) implements Event {}

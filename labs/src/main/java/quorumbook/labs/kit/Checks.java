@@ -6,6 +6,7 @@ import static quorumbook.labs.kit.Verdicts.stopWith;
 
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 
@@ -45,15 +46,39 @@ public final class Checks {
     /** Passes if every call returned and every wait was met in these phases. */
     public static Judge completes(String... phases) {
         return evidence -> {
+            long cases = 0;
             for (String phase : phases) {
                 Evidence part = evidence.phase(phase);
+                cases += casesPassed(part);
                 require(
-                        !part.all(Event.Awaited.class).isEmpty()
+                        casesPassed(part) > 0
+                                || !part.all(Event.Awaited.class).isEmpty()
                                 || !part.all(Event.Called.class).isEmpty(),
                         "nothing was tested in the phase \"{0}\"",
                         phase);
             }
-            return pass("as expected in these phases: {0}", List.of(phases));
+            return cases > 1
+                    ? pass("as expected in {1} cases of these phases: {0}", List.of(phases), cases)
+                    : pass("as expected in these phases: {0}", List.of(phases));
         };
+    }
+
+    /** For a check that fails only through {@link Case#charge}: passes if these phases completed, and is skipped if one did not. */
+    public static Judge testedIn(String... phases) {
+        return evidence -> {
+            for (String phase : phases) {
+                if (completes(phase).verdict(evidence) instanceof Verdict.Fail) {
+                    return Phases.endedIn(phase);
+                }
+            }
+            return completes(phases).judge(evidence);
+        };
+    }
+
+    /** The number of cases that the program passed in the searches of that evidence. */
+    public static long casesPassed(Evidence evidence) {
+        return evidence.all(Event.Searched.class).stream()
+                .mapToLong(Event.Searched::passed)
+                .sum();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -52,20 +53,53 @@ public abstract class Exercise implements Lab {
 
     /** A check that fails on the untouched lab and earns points. */
     protected static Check check(String id, String claim, Judge judge) {
-        return Check.check(id, claim, history -> verdict(judge, history));
+        return Check.check(id, claim, history -> verdict(id, judge, history));
     }
 
     /** A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. */
     protected static Check safety(String id, String claim, Judge judge) {
-        return Check.safety(id, claim, history -> verdict(judge, history));
+        return Check.safety(id, claim, history -> verdict(id, judge, history));
     }
 
-    private static Verdict verdict(Judge judge, History history) {
+    private static Verdict verdict(String id, Judge judge, History history) {
         Evidence evidence = Evidence.of(history);
         return evidence.lastTrial()
                 .find(Trial.ERROR)
                 .map(why -> Verdict.unknown(why, "see /cluster, then /check again"))
-                .orElseGet(() -> judge.verdict(evidence));
+                .orElseGet(() -> (Phases.isCharged(evidence, id) ? Phases.CHARGED_FAILURE : judge).verdict(evidence));
+    }
+
+    /**
+     * Override this if the current checks cannot judge the histories that an earlier trial has stored. It has one map for each
+     * earlier revision of the trial, oldest first, from check ids to the judges of that revision. A check that a map lacks keeps its
+     * current judge.
+     */
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of();
+    }
+
+    @Override
+    public List<Check> checksFor(History history) {
+        Evidence evidence = Evidence.of(history);
+        String revision = evidence.lastTrial().find(Trial.REVISION).orElse("1");
+        List<Map<String, Judge>> earlier = earlierJudges();
+        Map<String, Judge> judges = IntStream.range(0, earlier.size())
+                .filter(index -> revision.equals(Integer.toString(index + 1)))
+                .mapToObj(earlier::get)
+                .findFirst()
+                .orElse(Map.of());
+        return checks().stream()
+                .map(check -> {
+                    Judge judge = judges.get(check.id());
+                    if (judge != null) {
+                        return check.judgedBy(stored -> verdict(check.id(), judge, stored));
+                    }
+                    // The failure has ended the trial, perhaps before the check that this one needs could pass.
+                    return Phases.isCharged(evidence, check.id())
+                            ? new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge())
+                            : check;
+                })
+                .toList();
     }
 
     /** Something that the lab does. */
@@ -165,6 +199,15 @@ public abstract class Exercise implements Lab {
             workers = jvms;
             procedure = (lab, bench) -> Trial.run(lab, bench, scenario);
             return this;
+        }
+
+        /**
+         * {@code /check} runs these searches in order, until a case fails.
+         *
+         * @param jvms the most workers in one case
+         */
+        public Builder search(int jvms, Search... searches) {
+            return trial(jvms, trial -> trial.search(searches));
         }
     }
 

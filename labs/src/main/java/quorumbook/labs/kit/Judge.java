@@ -16,4 +16,9 @@ public interface Judge {
             return stop.verdict();
         }
     }
+
+    /** Passes if both pass. The other judge is asked only if this one passes. */
+    default Judge and(Judge other) {
+        return evidence -> Verdicts.firstFailure(() -> judge(evidence), () -> other.judge(evidence));
+    }
 }

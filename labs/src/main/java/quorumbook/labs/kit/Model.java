@@ -31,28 +31,38 @@ public final class Model {
     }
 
     /** Creates the znode, or sets it if it exists. */
-    public void put(String name, String value) throws KeeperException, InterruptedException {
+    public synchronized void put(String name, String value) throws KeeperException, InterruptedException {
         if (contents.put(name, value) == null) {
+            trial.describe("another client creates {0} with the value {1}", name, value);
             Znodes.create(trial.bench(), path(name), value, CreateMode.PERSISTENT);
         } else {
+            trial.describe("another client sets {0} to {1}", name, value);
             trial.bench().zooKeeper().setData(path(name), value.getBytes(UTF_8), -1);
         }
     }
 
     /** Gives each znode in turn a number that none has had, so that a stale value always shows. */
-    public void putAll(String... names) throws KeeperException, InterruptedException {
+    public synchronized void putAll(String... names) throws KeeperException, InterruptedException {
         for (String name : names) {
             put(name, Integer.toString(++lastValue));
         }
     }
 
-    public void remove(String name) throws KeeperException, InterruptedException {
+    public synchronized void remove(String name) throws KeeperException, InterruptedException {
         contents.remove(name);
+        trial.describe("another client deletes {0}", name);
         Znodes.delete(trial.bench(), path(name));
     }
 
+    /** Deletes all descendants, the deepest first. */
+    public synchronized void clear() throws KeeperException, InterruptedException {
+        while (!contents.isEmpty()) {
+            remove(contents.lastKey());
+        }
+    }
+
     /** The value of each descendant, by its relative path. */
-    public SortedMap<String, String> contents() {
+    public synchronized SortedMap<String, String> contents() {
         return new TreeMap<>(contents);
     }
 }

@@ -9,10 +9,29 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
 
 /** Finds a phase in a trial, and judges what can go wrong in any phase. */
 final class Phases {
+    /** The id of the check that a search's failure counts against; see {@link Case#charge}. */
+    static final Note<String> CHARGED = Note.text("failed check");
+
+    static final Judge CHARGED_FAILURE = evidence -> {
+        Event.Phase last = evidence.last(Event.Phase.class);
+        return whyItEnded(evidence.since(last), last.name());
+    };
+
     private Phases() {}
+
+    static boolean isCharged(Evidence evidence, String check) {
+        return evidence.lastTrial().find(CHARGED).equals(Optional.of(check));
+    }
+
+    static boolean hasConnectionFault(Evidence evidence) {
+        return !evidence.all(Event.Inflicted.class).isEmpty()
+                || evidence.all(Event.Intervened.class).stream()
+                        .anyMatch(each -> each.cause() == Event.Intervention.DISCONNECTION);
+    }
 
     static Evidence completed(Evidence trial, String name) {
         List<Event> events = trial.history().events();
@@ -31,7 +50,7 @@ final class Phases {
         }
         Evidence phase = trial.part(begin, end);
         if (phase.find(Trial.END).equals(Optional.of(Trial.End.EARLY))) {
-            throw stopWith(whyItEnded(phase, name));
+            throw stopWith(phase.has(CHARGED) ? endedIn(name) : whyItEnded(phase, name));
         }
         require(end < events.size() || phase.has(Trial.END), "the phase \"{0}\" did not finish", name);
         require(
@@ -59,27 +78,40 @@ final class Phases {
         }
         Event last = require(
                 phase.history().events().stream()
-                        .filter(event -> event instanceof Event.Called || event instanceof Event.Awaited)
+                        .filter(event -> event instanceof Event.Called
+                                || event instanceof Event.Awaited
+                                || event instanceof Event.Violated)
                         .reduce((earlier, later) -> later),
                 "the phase \"{0}\" did not finish",
                 name);
+        if (last instanceof Event.Violated violation) {
+            return phase.expected("when {0}, {1}", name, violation.expected())
+                    .at(violation)
+                    .actual("{0}", violation.actual());
+        }
         if (last instanceof Event.Awaited wait) {
             return phase.expected("when {0}, {1} in {2} is {3}", name, wait.subject(), wait.worker(), wait.expected())
                     .at(wait)
                     .actual("{0}", wait.actual());
         }
-        Event.Called call = (Event.Called) last;
+        return whyTheCallEnded(phase, name, (Event.Called) last);
+    }
+
+    private static Verdict whyTheCallEnded(Evidence phase, String name, Event.Called call) {
         Failure failure =
                 phase.expected("when {0}, {1}(…) works", name, call.method()).at(call);
         return switch (call.end()) {
             case TIMED_OUT -> failure.actual("it had not returned after {0} s", Worker.CALL_TIMEOUT.toSeconds());
             case EXITED -> failure.actual("its JVM {0}", call.value());
             case THREW ->
-                ConnectionErrors.isNamedIn(call.value())
-                                && phase.all(Event.Inflicted.class).isEmpty()
+                ConnectionErrors.isNamedIn(call.value()) && !hasConnectionFault(phase)
                         ? unknown("{0} lost its connection, and the lab did not cause that", call.worker())
                         : failure.actual("it threw {0}", call.value());
-            case RETURNED -> skipped("the trial ended in the phase \"{0}\"", name);
+            case RETURNED -> endedIn(name);
         };
+    }
+
+    static Verdict endedIn(String name) {
+        return skipped("the trial ended in the phase \"{0}\"", name);
     }
 }

@@ -7,14 +7,20 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Sentence;
 import quorumbook.labs.history.Waited;
 
 /** Finds out whether a program sends requests while nothing changes. */
 public final class Polling {
     /** Longer than the interval of a program that polls once a second. */
     public static final Duration SILENCE = Duration.ofMillis(1500);
+
+    /** For a search, which can do other work meanwhile. Longer than the interval of a program that polls every five seconds. */
+    public static final Duration LONG_SILENCE = Duration.ofMillis(5500);
 
     /** The number of requests that came although nothing changed. */
     public static final Note<Long> REQUESTS = Note.number("requests-in-silence");
@@ -66,5 +72,40 @@ public final class Polling {
                         .at(REQUESTS)
                         .actual("your program keeps sending requests; wait for a watch instead")
                 : evidence.unlessStarved(REQUESTS, pass("no requests while nothing changed"));
+    }
+
+    /**
+     * Fails the case unless the worker has set a watch, and then sends no request for {@link #LONG_SILENCE}. One late group of
+     * requests is allowed, since the last change may have left the program some work.
+     */
+    public static void expectNone(Case run, Worker worker) throws Exception {
+        run.settle();
+        expectWatch(run, worker);
+        run.describe("nothing changes from now on");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            long before = worker.requestCount();
+            Waited quiet = run.bench().patience().quiet(LONG_SILENCE, () -> worker.requestCount() != before);
+            if (worker.requestCount() == before) {
+                quiet.doubt().ifPresent(doubt -> {
+                    throw new ClusterException(doubt);
+                });
+                return;
+            }
+            run.bench().patience().quiet(attempt == 0 ? SILENCE : Idle.MOMENT, () -> false);
+        }
+        run.violated(
+                Sentence.of("your program sends no requests"),
+                Sentence.of("it keeps sending requests; wait for a watch instead"),
+                Optional.empty());
+    }
+
+    /** Fails the case unless the worker has set a watch. Call it early, because a program that polls makes every case slow. */
+    public static void expectWatch(Case run, Worker worker) throws Exception {
+        run.await(
+                Worker.REACTION_TIMEOUT,
+                () -> run.requests(worker).stream().anyMatch(Event.Requested::watch),
+                Boolean::booleanValue,
+                "your program learns of changes from a watch",
+                "none of its requests has set a watch");
     }
 }

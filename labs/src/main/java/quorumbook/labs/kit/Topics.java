@@ -39,7 +39,7 @@ public final class Topics {
     /** Creates a topic for this trial alone, named after the given value {@code topic}, and returns its name. */
     public static String fresh(Trial trial, String purpose, int partitions)
             throws ExecutionException, InterruptedException {
-        String topic = trial.given("topic") + "-" + purpose + "-" + trial.number();
+        String topic = trial.unique(trial.given("topic") + "-" + purpose);
         create(trial.bench(), topic, partitions);
         return topic;
     }

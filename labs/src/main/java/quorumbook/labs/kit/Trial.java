@@ -3,29 +3,33 @@ package quorumbook.labs.kit;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Lab;
+import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Together;
+import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Faults;
 import quorumbook.labs.fault.RequestKind;
@@ -37,11 +41,14 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.workload.TreeWalk;
 
 /** One run of a scenario, at one {@code /check}. It ends its workers and closes its resources however the scenario ends. */
-public final class Trial {
+public sealed class Trial permits Case {
     /** Begins a trial in the history. Released exercises stored other text than a number here. */
     public static final Note<String> NUMBER = Note.text(History.TRIAL);
 
     public static final Note<End> END = Note.choice("trial ended", End.class);
+
+    /** Absent in the first revision; see {@link Exercise#earlierJudges}. */
+    static final Note<String> REVISION = Note.text("trial revision");
 
     /** The compiler's message, if the scenario called something that the learner has not defined. */
     static final Note<String> NOT_CALLABLE = Note.text("not-runnable");
@@ -74,19 +81,34 @@ public final class Trial {
     private final Bench bench;
     private final int number;
     private final Random random;
-    private final List<Worker> workers = new ArrayList<>();
-    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final List<Worker> workers = new CopyOnWriteArrayList<>();
+    private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
+    private final String suffix;
+    private int cases;
 
     private Trial(Lab lab, Bench bench) {
         this.lab = lab;
         this.bench = bench;
         this.number = bench.history().timesNoted(NUMBER.name()) + 1;
         this.random = new Random(bench.given().seed() + number);
+        this.suffix = "-" + number;
+    }
+
+    /** For a case. Every case of every trial draws the same random values, so that the prompt and the grader try the same. */
+    Trial(Trial parent, Bench bench, int serial) {
+        this.lab = parent.lab;
+        this.bench = bench;
+        this.number = parent.number;
+        this.random = new Random(bench.given().seed());
+        this.suffix = parent.suffix + "-" + serial;
     }
 
     static History run(Lab lab, Bench bench, Exercise.Step<Trial> scenario) throws Exception {
         Trial trial = new Trial(lab, bench);
         trial.note(NUMBER, Integer.toString(trial.number));
+        if (lab instanceof Exercise exercise && !exercise.earlierJudges().isEmpty()) {
+            trial.note(REVISION, Integer.toString(exercise.earlierJudges().size() + 1));
+        }
         try (AutoCloseable cleanUp = trial::close) {
             trial.note(END, trial.play(scenario));
         }
@@ -105,13 +127,13 @@ public final class Trial {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            note(ERROR, describe(e));
+            note(ERROR, explain(e));
             return End.EARLY;
         }
     }
 
     /** A problem with the servers has a message for the learner. Anything else may be a mistake in the scenario. */
-    private String describe(Exception e) {
+    private String explain(Exception e) {
         if (e instanceof ClusterException) {
             return String.valueOf(e.getMessage());
         }
@@ -135,7 +157,7 @@ public final class Trial {
         workers.clear();
     }
 
-    private void close() throws Exception {
+    void close() throws Exception {
         closeWorkers();
         for (AutoCloseable resource : resources) {
             resource.close();
@@ -174,6 +196,34 @@ public final class Trial {
     public void phase(String name) {
         bench.phase(name);
         record(at -> new Event.Phase(at, name));
+    }
+
+    /** Runs each search as a phase. The first case that fails ends the trial. */
+    public void search(Search... searches) throws Exception {
+        SearchRunner.run(this, List.of(searches));
+    }
+
+    /** The name with a suffix that no other trial or case of this attempt has. */
+    public String unique(String name) {
+        return name + suffix;
+    }
+
+    int reserveCaseNumbers(int count) {
+        cases += count;
+        return cases - count + 1;
+    }
+
+    /** Says what the lab does, where that is shown: in the failing example of a search. */
+    void describe(String template, Object... arguments) {}
+
+    void release(ClientLinks links) {
+        links.close();
+    }
+
+    /** Every wait for the program whose timeout is a failure goes through here, since a case adjusts such timeouts. */
+    <T> Eventually.Sight<T> look(Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
+            throws InterruptedException {
+        return patience.look(timeout, value, condition);
     }
 
     /** Ends the scenario here unless the condition holds. Use it when what was recorded already fails a check. */
@@ -222,7 +272,7 @@ public final class Trial {
 
     /** The same with data. */
     public String freshZnode(String givenName, String data) throws KeeperException, InterruptedException {
-        String path = given(givenName.replaceFirst("^\\$", "")) + "-" + number;
+        String path = unique(given(givenName.replaceFirst("^\\$", "")));
         Znodes.recreate(bench, path, data);
         return path;
     }
@@ -252,14 +302,19 @@ public final class Trial {
 
     /** A JVM with the learner's definitions. It starts with its first call. */
     public Worker worker(String name) {
-        Worker worker = new Worker(this, name);
+        return add(new Worker(this, name, bench.programs(), Optional.empty()));
+    }
+
+    Worker add(Worker worker) {
         workers.add(worker);
         return worker;
     }
 
     /** Workers named "stem 1", "stem 2" and so on. */
     public List<Worker> workers(String stem, int count) {
-        bench.programs().expect(count);
+        if (!(this instanceof Case)) {
+            bench.programs().expect(count);
+        }
         return IntStream.rangeClosed(1, count)
                 .mapToObj(each -> worker(stem + " " + each))
                 .toList();
@@ -295,7 +350,7 @@ public final class Trial {
             racer.start(Call.NOTHING);
         }
         for (Worker racer : racers) {
-            racer.awaitReturn();
+            racer.awaitPrepared();
         }
         Map<Worker, Integer> reads = new ConcurrentHashMap<>();
         Set<Worker> started = ConcurrentHashMap.newKeySet();

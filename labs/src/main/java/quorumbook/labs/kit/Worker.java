@@ -1,16 +1,17 @@
 package quorumbook.labs.kit;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import quorumbook.labs.Patience;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
@@ -25,6 +26,7 @@ import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
+import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
 
@@ -41,24 +43,32 @@ public final class Worker implements AutoCloseable {
     /** How the call ended, for {@link Failure#withCallEnd}. */
     public static final Note<String> ENDED = Note.text("program-ended");
 
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
+
     private final Trial trial;
     private final String name;
-    private final Map<String, String> lastReports = new ConcurrentHashMap<>();
-    private final AtomicInteger reports = new AtomicInteger();
-    private volatile Consumer<Report> listener = this::record;
-    private volatile Predicate<Report> holdAt = report -> false;
-    private volatile Halt hold = new Halt();
+    private final Programs programs;
+    /** Present in a case of a search, where the program is an instance in a shared JVM. */
+    private final Optional<CaseTraffic> traffic;
+
+    private final WatchTracker watches;
+    private final WorkerReports reports;
     private volatile Optional<Program> program = Optional.empty();
-    private volatile boolean held;
+
     private volatile boolean closing;
+    private volatile long requestsBeforeCall;
     private volatile boolean lostASession;
     private Optional<ClientLinks> links = Optional.empty();
     private Optional<Reach> direct = Optional.empty();
-    private Call call = Call.NOTHING;
+    private volatile Call call = Call.NOTHING;
 
-    Worker(Trial trial, String name) {
+    Worker(Trial trial, String name, Programs programs, Optional<CaseTraffic> traffic) {
         this.trial = trial;
         this.name = name;
+        this.programs = programs;
+        this.traffic = traffic;
+        this.watches = new WatchTracker(traffic);
+        this.reports = new WorkerReports(trial);
     }
 
     public String name() {
@@ -82,7 +92,8 @@ public final class Worker implements AutoCloseable {
 
     private synchronized ClientLinks links() {
         if (links.isEmpty()) {
-            links = Optional.of(ClientLinks.to(trial.cluster()));
+            links = Optional.of(ClientLinks.to(
+                    trial.cluster(), node -> node.kind() == NodeId.Kind.ZK ? Optional.of(watches) : traffic));
         }
         return links.get();
     }
@@ -102,59 +113,70 @@ public final class Worker implements AutoCloseable {
 
     /** Handles the program's {@code report} calls instead of recording them. The program waits until the listener returns. */
     public Worker onReport(Consumer<Report> handler) {
-        listener = handler;
+        reports.sendTo(handler);
         return this;
     }
 
     /** Blocks the program inside a matching {@code report} call, after the listener has run, until {@link #release}. */
     public Worker holdAt(Predicate<Report> matching) {
-        hold = new Halt();
-        holdAt = matching;
+        reports.holdAt(matching);
         return this;
     }
 
     public boolean isHeld() {
-        return held;
+        return reports.isHeld();
     }
 
     /** Lets the program continue, and holds no further report. */
     public void release() {
-        holdAt = report -> false;
-        hold.goOn();
+        reports.release();
+    }
+
+    /** Lets the program continue, and holds it again in its next matching report. */
+    public void releaseUntil(Predicate<Report> matching) {
+        reports.releaseUntil(matching);
     }
 
     private void receive(Report report) {
-        if (closing) {
-            return;
-        }
-        Halt halt = hold;
-        boolean holds = holdAt.test(report);
-        listener.accept(report);
-        if (holds) {
-            held = true;
-            boolean released = halt.standStill();
-            held = false;
-            if (!released) {
-                throw new ClusterException(name + " was held for too long. Is the machine busy?");
-            }
+        if (!closing) {
+            reports.receive(report, () -> traffic.ifPresent(own -> own.reported(report)));
         }
     }
 
-    private void record(Report report) {
-        if (reports.incrementAndGet() <= MAX_REPORTS) {
-            trial.record(at -> new Event.Reported(at, name, report.what(), report.value()));
-            lastReports.put(report.what(), report.value());
+    /** The value of the last recorded {@code report(what, …)}. */
+    public Optional<String> lastReport(String what) {
+        return reports.last(what);
+    }
+
+    /** Starts the program and opens its {@code zk}, so that its first call begins without delay. */
+    public Worker prepare() throws NotRunnableException, InterruptedException {
+        if (program.isEmpty()) {
+            start(Call.NOTHING).awaitPrepared();
+        }
+        return this;
+    }
+
+    void awaitPrepared() throws InterruptedException {
+        Event.Called called = awaitUnrecorded();
+        if (called.end() != Event.CallEnd.RETURNED) {
+            trial.bench().note(called);
+            trial.continueIf(false);
         }
     }
 
     /** Begins a call and returns at once. The previous call must have ended; variables and threads stay. */
     public Worker start(Call next) throws NotRunnableException, InterruptedException {
         call = next;
+        requestsBeforeCall = direct.isEmpty() ? requestCount() : 0;
         if (program.isPresent()) {
             program.get().call(next.java());
         } else {
             Reach reach = direct.orElseGet(() -> new Reach(links().connectString(), links().bootstrapServers()));
-            program = Optional.of(trial.bench().programs().start(name, reach, next.java(), this::receive));
+            program = Optional.of(programs.start(name, reach, next.java(), this::receive));
+            // A disturbance may have killed the worker before start() returned.
+            if (closing) {
+                killQuietly();
+            }
         }
         return this;
     }
@@ -173,7 +195,12 @@ public final class Worker implements AutoCloseable {
 
     /** Like {@link #call}, but the method may throw. */
     public Event.Called tryCall(Call next) throws NotRunnableException, InterruptedException {
-        Event.Called called = start(next).awaitCall();
+        return start(next).awaitReturnOrThrow();
+    }
+
+    /** The second half of {@link #tryCall}. */
+    public Event.Called awaitReturnOrThrow() throws InterruptedException {
+        Event.Called called = awaitCall();
         trial.continueIf(called.end() == Event.CallEnd.RETURNED || called.end() == Event.CallEnd.THREW);
         return called;
     }
@@ -186,13 +213,18 @@ public final class Worker implements AutoCloseable {
     /** Like {@link #expect}, but repeats the call until {@link #REACTION_TIMEOUT}. Only the last call is recorded. */
     public void awaitResult(Call next, Object expected) throws NotRunnableException, InterruptedException {
         Patience patience = trial.bench().patience();
-        long end = System.nanoTime() + REACTION_TIMEOUT.toNanos();
+        Predicate<Event.Called> isFinal = called ->
+                called.end() != Event.CallEnd.RETURNED || called.value().equals(expected.toString());
         Event.Called called = start(next).awaitUnrecorded();
-        while (called.end() == Event.CallEnd.RETURNED
-                && !called.value().equals(expected.toString())
-                && System.nanoTime() - end < 0) {
-            patience.holds(Duration.ofMillis(50), () -> false);
-            called = start(next).awaitUnrecorded();
+        if (!isFinal.test(called)) {
+            called = valueOf(trial.look(
+                    patience,
+                    REACTION_TIMEOUT,
+                    () -> {
+                        patience.holds(RETRY_INTERVAL, () -> false);
+                        return start(next).awaitUnrecorded();
+                    },
+                    isFinal));
         }
         trial.bench().note(called);
         trial.continueIf(called.end() == Event.CallEnd.RETURNED);
@@ -206,15 +238,61 @@ public final class Worker implements AutoCloseable {
 
     /** Like {@link #expectThat}, but looks again until {@link #REACTION_TIMEOUT}, or until the current call has failed. */
     public void awaitThat(String subject, Object expected, Callable<?> actual) throws Exception {
+        awaitEqual(subject, () -> expected, actual, REACTION_TIMEOUT);
+    }
+
+    void awaitEqual(String subject, Callable<?> expected, Callable<?> actual, Duration timeout)
+            throws InterruptedException {
         Patience patience = trial.bench().patience();
-        patience.holds(
-                REACTION_TIMEOUT,
-                () -> expected.toString().equals(actual.call().toString())
-                        || failure().isPresent());
+        Map.Entry<String, String> seen = valueOf(trial.look(
+                patience,
+                timeout,
+                () -> Map.entry(expected.call().toString(), actual.call().toString()),
+                pair -> pair.getKey().equals(pair.getValue()) || failure().isPresent()));
         if (failure().isPresent()) {
             awaitReturn();
         }
-        compare(subject, expected, actual.call().toString(), Optional.of(patience));
+        compare(subject, seen.getKey(), seen.getValue(), Optional.of(patience));
+    }
+
+    private static <T> T valueOf(Eventually.Sight<T> seen) {
+        if (seen.failure().isPresent()) {
+            Exception cause = seen.failure().get();
+            throw cause instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new ClusterException(Message.of("The lab could not read the cluster: {0}", cause), cause);
+        }
+        return seen.value();
+    }
+
+    /** Requires that the current call is still running when the program has sent its requests and is waiting. */
+    public void expectBlocked() throws InterruptedException {
+        trial.bench()
+                .patience()
+                .holds(REACTION_TIMEOUT, () -> requestCount() > requestsBeforeCall || end().isPresent());
+        trial.bench().patience().quiet(Idle.MOMENT.multipliedBy(2), () -> end().isPresent());
+        if (end().isPresent()) {
+            awaitReturn();
+        }
+        expectThat(call.method() + "(…)", "still waiting", end().isPresent() ? "it has returned" : "still waiting");
+    }
+
+    /** Waits until the program has a watch on that znode. After a timeout the trial ends and its phase fails. */
+    public void awaitWatch(String path) throws InterruptedException {
+        awaitEqual(
+                Message.of("a watch on {0}", path),
+                () -> "set",
+                () -> watches().contains(path) ? "set" : "no such watch is set",
+                requestCount() == 0 ? CALL_TIMEOUT : REACTION_TIMEOUT);
+    }
+
+    /** The znodes on which the program has set a watch that has not fired yet, as its proxy saw them. */
+    public SortedSet<String> watches() {
+        return watches.paths();
+    }
+
+    long requestCount() {
+        return links().requests();
     }
 
     private void compare(String subject, Object expected, String actual, Optional<Patience> wait) {
@@ -232,36 +310,24 @@ public final class Worker implements AutoCloseable {
 
     private Event.Called awaitUnrecorded() throws InterruptedException {
         Patience patience = trial.bench().patience();
-        Optional<Program.End> end = awaitEnd(patience, CALL_TIMEOUT);
-        return called(end, end.isEmpty() ? Optional.of(patience.waited()) : Optional.empty());
+        trial.look(patience, CALL_TIMEOUT, this::hasEnded, Boolean::booleanValue);
+        Instant now = trial.bench().clock().instant();
+        return end().map(end -> CallEvents.of(now, name, call, end))
+                .orElseGet(() -> CallEvents.timedOut(now, name, call, patience.waited()));
     }
 
-    private Event.Called called(Optional<Program.End> end, Optional<Waited> timeout) {
-        Event.CallEnd kind = Event.CallEnd.TIMED_OUT;
-        String value = "";
-        if (end.orElse(null) instanceof Program.End.Returned returned) {
-            kind = Event.CallEnd.RETURNED;
-            value = unquoted(returned.value());
-        } else if (end.orElse(null) instanceof Program.End.Threw threw) {
-            kind = Event.CallEnd.THREW;
-            value = threw.exception();
-        } else if (end.orElse(null) instanceof Program.End.JvmGone gone) {
-            kind = Event.CallEnd.EXITED;
-            value = gone.how();
+    /** A problem of ours ends the wait too, and {@link #end} then throws it. */
+    private boolean hasEnded() {
+        try {
+            return end().isPresent();
+        } catch (ClusterException e) {
+            return true;
         }
-        return new Event.Called(trial.bench().clock().instant(), name, call.method(), kind, value, timeout);
-    }
-
-    /** JShell shows a string as a literal. */
-    private static String unquoted(String shown) {
-        return shown.matches("(?s)\"(?:[^\"\\\\]++|\\\\[\"\\\\nrtbf0-7])*+\"")
-                ? shown.substring(1, shown.length() - 1).translateEscapes()
-                : shown;
     }
 
     /** Waits for the end of the current call and records nothing; empty after the timeout. */
     public Optional<Program.End> awaitEnd(Patience patience, Duration timeout) throws InterruptedException {
-        patience.holds(timeout, () -> end().isPresent());
+        patience.holds(timeout, this::hasEnded);
         return end();
     }
 
@@ -292,21 +358,17 @@ public final class Worker implements AutoCloseable {
 
     /** Waits until the last {@code report(what, …)} has that value. After a timeout the trial ends and its phase fails. */
     public void awaitReport(String what, Object expected) throws InterruptedException {
-        Patience patience = trial.bench().patience();
+        awaitReportOf(what, () -> expected);
+    }
+
+    void awaitReportOf(String what, Callable<?> expected) throws InterruptedException {
         // The first report also waits for the JVM to start.
-        Duration timeout = lastReports.isEmpty() && end().isEmpty() ? CALL_TIMEOUT : REACTION_TIMEOUT;
-        patience.holds(
-                timeout,
-                () -> expected.toString().equals(lastReports.get(what))
-                        || failure().isPresent());
-        if (failure().isPresent()) {
-            awaitReturn();
-        }
-        compare(
+        Duration timeout = reports.isEmpty() && end().isEmpty() ? CALL_TIMEOUT : REACTION_TIMEOUT;
+        awaitEqual(
                 Message.of("the last report(\"{0}\", …)", what),
                 expected,
-                lastReports.getOrDefault(what, "no such report"),
-                Optional.of(patience));
+                () -> lastReport(what).orElse("no such report"),
+                timeout);
     }
 
     /**
@@ -331,15 +393,19 @@ public final class Worker implements AutoCloseable {
 
     /** Runs the action while this worker cannot reach zk1, once its client has noticed that. */
     public void cutOff(Trial.Action action) throws Exception {
+        trial.describe("{0} is cut off from ZooKeeper", name);
         trial.during(new Fault.ClientsCut(link()), () -> {
             long refused = link().refusals();
             trial.bench().patience().holds(REACTION_TIMEOUT, () -> link().refusals() > refused);
             action.run();
         });
+        trial.describe("{0} can reach ZooKeeper again", name);
     }
 
     /** Ends the worker's sessions on the server, as if their timeout had passed. */
     public void expireSessions() throws Exception {
+        trial.describe("the session of {0} expires", name);
+        watches.clear();
         Set<Long> alive =
                 SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive();
         for (long session : link().handshakes().stream()
@@ -373,6 +439,10 @@ public final class Worker implements AutoCloseable {
     /** Kills the JVM with SIGKILL. Its sessions live until their timeout. */
     public void kill() throws InterruptedException {
         closing = true;
+        trial.describe("{0} is killed", name);
+        if (traffic.isPresent()) {
+            links().disconnect();
+        }
         if (program.isPresent()) {
             program.get().kill();
         }
@@ -400,12 +470,17 @@ public final class Worker implements AutoCloseable {
     @Override
     public synchronized void close() {
         closing = true;
+        if (traffic.isPresent()) {
+            links.ifPresent(ClientLinks::disconnect);
+            killQuietly();
+            links.ifPresent(ClientLinks::closeSessions);
+        }
         release();
         if (lostASession) {
             killQuietly();
         }
         program.ifPresent(Program::close);
         program = Optional.empty();
-        links.ifPresent(ClientLinks::close);
+        links.ifPresent(trial::release);
     }
 }

@@ -1,16 +1,17 @@
 package quorumbook.labs.kit;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Bench;
@@ -33,7 +34,7 @@ public final class WorkerGroup {
 
     private final Trial trial;
     private final String id;
-    private final List<Worker> members = new ArrayList<>();
+    private final List<Worker> members = new CopyOnWriteArrayList<>();
     private final Set<String> processed = ConcurrentHashMap.newKeySet();
     private final Map<ReportKey, String> lastReports = new ConcurrentHashMap<>();
     private final AtomicInteger processedReports = new AtomicInteger();
@@ -116,12 +117,20 @@ public final class WorkerGroup {
     }
 
     public void awaitProcessed(List<String> values) throws InterruptedException {
+        awaitProcessed(values, () -> false);
+    }
+
+    /** The same, but the wait also ends well once {@code excused} holds, for example after a disturbance has killed the member. */
+    public void awaitProcessed(List<String> values, BooleanSupplier excused) throws InterruptedException {
         await(
                 "the list of processed values",
                 Message.of("{0}", values),
                 Worker.CALL_TIMEOUT,
                 () -> Message.of(
-                        "{0}", values.stream().filter(processed::contains).toList()));
+                        "{0}",
+                        excused.getAsBoolean()
+                                ? values
+                                : values.stream().filter(processed::contains).toList()));
     }
 
     /**
@@ -134,8 +143,11 @@ public final class WorkerGroup {
     public void await(String subject, String expected, Duration timeout, Callable<String> actual)
             throws InterruptedException {
         Patience patience = trial.bench().patience();
-        Eventually.Sight<String> seen = patience.look(
-                timeout, actual, text -> text.equals(expected) || failedMember().isPresent());
+        Eventually.Sight<String> seen = trial.look(
+                patience,
+                timeout,
+                actual,
+                text -> text.equals(expected) || failedMember().isPresent());
         if (seen.failure().isPresent()) {
             throw new ClusterException(
                     "The broker did not describe group " + id + ". Look at /cluster: does it run?",

@@ -33,6 +33,11 @@ final class Samples {
         events.add(new Event.Reported(NOON, "watcher 1", "value", "ü"));
         events.add(new Event.Called(NOON, "watcher 1", "watch", Event.CallEnd.TIMED_OUT, "", timeout));
         events.add(new Event.Awaited(NOON, "watcher 1", "value", "a", "b", Optional.empty()));
+        events.add(new Event.Searched(NOON, List.of(new Event.SearchedCase("s1", Event.CaseOutcome.FAILED))));
+        events.add(new Event.Requested(NOON, "a", "getData", "/a", "", true, false, "NoNode"));
+        events.add(new Event.Notified(NOON, "a", "NodeDeleted", "/a"));
+        events.add(new Event.Intervened(NOON, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "b")));
+        events.add(new Event.Violated(NOON, Sentence.of("one entry"), Sentence.of("there are {0}", 2), timeout));
         return new History(GIVEN, events);
     }
 

@@ -1,5 +1,6 @@
 package quorumbook.repl.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -7,8 +8,12 @@ import java.util.stream.Collectors;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.timeline.ExampleText;
 
 /** How a report looks: each claim with its verdict; what failed with expected, actual and the command that shows it. */
 public final class Verdicts {
@@ -42,10 +47,20 @@ public final class Verdicts {
                 .findFirst();
         int skipped = 0;
         boolean shortened = false;
-        for (Judged judged : report.judged()) {
+        ExampleText example = first.map(judged -> example(report, judged)).orElse(new ExampleText(List.of()));
+        List<Judged> passed = report.judged().stream()
+                .filter(each -> each.verdict() instanceof Verdict.Pass)
+                .toList();
+        List<Judged> listed = new ArrayList<>(report.judged());
+        if (!example.lines().isEmpty() && passed.size() > 1) {
+            page.line(Span.good("✓"), Span.plain(" %d checks pass".formatted(passed.size())));
+            listed.removeAll(passed);
+        }
+        for (Judged judged : listed) {
             if (first.equals(Optional.of(judged))) {
                 claim(page, judged, Reasons.SAID);
                 where(page, moments.apply(judged));
+                show(page, example);
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
             } else {
@@ -63,7 +78,7 @@ public final class Verdicts {
         if (shortened) {
             page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
         }
-        return page.gap().page(closing(report)).done();
+        return page.page(caseCount(report)).gap().page(closing(report)).done();
     }
 
     /** The claims and the outcome, for who has no prompt at which to go on. */
@@ -89,9 +104,36 @@ public final class Verdicts {
             claim(page, judged.get(each), saidBelow ? Reasons.SAID_BELOW : Reasons.SAID);
             if (!saidBelow) {
                 where(page, moments.apply(judged.get(each)));
+                show(page, example(report, judged.get(each)));
             }
         }
-        return page.done();
+        return page.page(caseCount(report)).done();
+    }
+
+    private static ExampleText example(Report report, Judged judged) {
+        return ExampleText.of(
+                report.history(),
+                judged.verdict() instanceof Verdict.Fail fail ? fail.events() : List.of(),
+                ExampleText.SCREEN_ROWS);
+    }
+
+    private static void show(Page.Writing page, ExampleText example) {
+        for (ExampleText.Line line : example.lines()) {
+            page.verbatim(
+                    switch (line.kind()) {
+                        case DISTURBANCE -> Tone.WARNING;
+                        case SCENARIO, GAP -> Tone.FAINT;
+                        case REQUEST, PROGRAM -> Tone.PLAIN;
+                    },
+                    line.text());
+        }
+    }
+
+    private static Page caseCount(Report report) {
+        long cases = Checks.casesPassed(Evidence.of(report.history()).lastTrial());
+        return report.outcome() == Verdict.Outcome.PASS && cases > 1
+                ? Page.of(Span.faint("Your program passed all %d cases that the check tried.".formatted(cases)))
+                : Page.empty();
     }
 
     /** Whether a verdict's reason is said, or is the same as that of the next. */

@@ -41,8 +41,15 @@ import quorumbook.repl.prove.SourceUnits.Unit;
  */
 final class TrialCode {
     /** The methods of {@code Lab} that have no effect on a history. */
-    private static final Set<String> NOT_TRIAL =
-            Set.of("checks", "isReadable", "exampleAnswer", "reasonToReset", "measurements", "floor");
+    private static final Set<String> NOT_TRIAL = Set.of(
+            "checks",
+            "checksFor",
+            "earlierJudges",
+            "isReadable",
+            "exampleAnswer",
+            "reasonToReset",
+            "measurements",
+            "floor");
 
     private final Map<String, Node> nodes = new HashMap<>();
 

@@ -78,7 +78,7 @@ final class Clients {
             String words = "you locked in an answer: " + predicted.question() + " = " + predicted.answer();
             return Optional.of(Mark.of(Lane.LEARNER, Sign.SEALED, words));
         }
-        return ofWorker(event).or(() -> holding(event));
+        return ofWorker(event).or(() -> holding(event)).or(() -> SearchMarks.of(event));
     }
 
     private static Optional<Mark> ofWorker(Event event) {

@@ -15,6 +15,8 @@ record ZooKeeperText(Ensemble ensemble) {
                 .with("tickTime", Timeouts.ZOOKEEPER_TICK.toMillis())
                 .with("initLimit", 10)
                 .with("syncLimit", 4)
+                // The cases of a fault search all connect from one address, for which the default is 60.
+                .with("maxClientCnxns", 300)
                 .with("admin.enableServer", false)
                 .with("4lw.commands.whitelist", "*");
         return (ensemble.isStandalone() ? alone(text, layout) : together(text, node, layout)).text();

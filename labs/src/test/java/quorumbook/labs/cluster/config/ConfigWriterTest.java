@@ -28,6 +28,7 @@ class ConfigWriterTest {
                 tickTime=500
                 initLimit=10
                 syncLimit=4
+                maxClientCnxns=300
                 admin.enableServer=false
                 4lw.commands.whitelist=*
                 clientPort=21011

@@ -11,7 +11,7 @@ final class CheckPart {
     private CheckPart() {}
 
     /** @param moments links to where it broke in the timeline on the same page; may be empty */
-    static void write(Html html, CheckResult check, List<Link> moments) {
+    static void write(Html html, CheckResult check, List<Link> moments, String example) {
         Standing standing = Standing.of(check.verdict());
         html.open("li", "class", standing.look()).open("p", "class", "claim");
         standing.badge(html);
@@ -36,7 +36,11 @@ final class CheckPart {
             }
             case SKIPPED -> row(html, "skipped", check.why());
         }
-        html.close().close().line();
+        html.close();
+        if (!example.isEmpty()) {
+            html.element("pre", example, "tabindex", "0", "role", "region", "aria-label", "The failing case");
+        }
+        html.close().line();
     }
 
     /** To a place on the same page. */

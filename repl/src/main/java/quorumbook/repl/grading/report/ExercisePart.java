@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
@@ -15,6 +14,7 @@ import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.timeline.Break;
+import quorumbook.repl.timeline.ExampleText;
 import quorumbook.repl.timeline.HtmlTimeline;
 import quorumbook.repl.timeline.Timeline;
 
@@ -55,19 +55,19 @@ final class ExercisePart {
         remarks(html);
         if (stored.submission().isPresent()) {
             html.open("div", "class", "beside").open("div");
-            checks(html, check -> links(check, history, timeline));
+            checks(html, history, timeline);
             html.close();
             CodePart.write(html, stored.submission().get());
             html.close();
         } else {
-            checks(html, check -> links(check, history, timeline));
+            checks(html, history, timeline);
         }
         timeline.ifPresent(each -> draw(html, each));
         output(html);
         html.close().line();
     }
 
-    private void checks(Html html, Function<CheckResult, List<CheckPart.Link>> links) {
+    private void checks(Html html, Optional<History> history, Optional<Timeline> timeline) {
         if (result.checks().isEmpty()) {
             return;
         }
@@ -79,7 +79,14 @@ final class ExercisePart {
                             ClassPage.count(result.checks().size(), "claim") + ", and what showed that they hold");
         }
         html.open("ol", "class", "checks");
-        result.checks().forEach(check -> CheckPart.write(html, check, links.apply(check)));
+        result.checks()
+                .forEach(check -> CheckPart.write(
+                        html,
+                        check,
+                        links(check, history, timeline),
+                        history.map(each -> ExampleText.of(each, check.events(), ExampleText.PAGE_ROWS)
+                                        .text())
+                                .orElse("")));
         html.close();
         if (passed) {
             html.close();

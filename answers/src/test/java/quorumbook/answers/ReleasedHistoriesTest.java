@@ -1,0 +1,50 @@
+package quorumbook.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.HistoryFile;
+
+/**
+ * A stored receipt must replay to its stored verdict, although the trial has changed since. Each entry of the archive has the verdicts
+ * that the release gave to an answer in its first line, and then the history.
+ */
+class ReleasedHistoriesTest {
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesAReleasedHistoryAsTheReleaseDid() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        try (ZipFile zip = new ZipFile(Answers.FOLDER
+                .resolve("src/test/resources/released/histories-8234cac7.zip")
+                .toFile())) {
+            for (Lab lab : Answers.selectedLabs()) {
+                for (ZipEntry entry : zip.stream()
+                        .filter(each -> each.getName().startsWith(lab.id() + "/"))
+                        .toList()) {
+                    String[] parts = new String(zip.getInputStream(entry).readAllBytes(), UTF_8).split("\n", 2);
+                    tests.add(dynamicTest(
+                            entry.getName(),
+                            () -> assertThat(verdicts(lab, parts[1]))
+                                    .as(entry.getName())
+                                    .containsExactly(parts[0].split(" "))));
+                }
+            }
+        }
+        return tests.stream();
+    }
+
+    private static Stream<String> verdicts(Lab lab, String history) {
+        return Report.of(lab, HistoryFile.parse("history", history).history()).judged().stream()
+                .map(each -> each.check().id() + "=" + each.verdict().word());
+    }
+}

@@ -1,0 +1,55 @@
+package quorumbook.labs.fault;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.zookeeper.WatchedEvent;
+
+/** Shows a ZooKeeper connection to an {@link Interceptor}. It holds no lock while the interceptor runs. */
+final class InterceptedZooKeeper implements Conversation {
+    private static final int XID = 4;
+    private static final int NOTIFICATION = -1;
+
+    private final ZooKeeperConversation relay;
+    private final Interceptor interceptor;
+    private final Interception interception;
+    // Each is used by the reader of one direction only.
+    private boolean connectSent;
+    private boolean connectAnswered;
+
+    InterceptedZooKeeper(ZooKeeperConversation relay, Interceptor interceptor) {
+        this.relay = relay;
+        this.interceptor = interceptor;
+        this.interception = new Interception(interceptor);
+    }
+
+    @Override
+    public Optional<byte[]> request(byte[] frame) throws IOException {
+        Optional<ClientRequest> request = connectSent ? ZooKeeperDecoder.request(frame) : Optional.empty();
+        connectSent = true;
+        boolean passes = interception.awaitTurn()
+                && (request.isEmpty()
+                        || interception.requestPasses(
+                                xid(frame), request.get(), reply -> ZooKeeperDecoder.reply(request.get(), reply)));
+        return passes ? relay.request(frame) : Optional.empty();
+    }
+
+    @Override
+    public Optional<byte[]> reply(byte[] frame) throws IOException {
+        Optional<byte[]> relayed = relay.reply(frame);
+        if (!connectAnswered) {
+            connectAnswered = true;
+            interceptor.connected(relay.handshake(ByteBuffer.wrap(frame)));
+        } else if (xid(frame) == NOTIFICATION) {
+            WatchedEvent event = ZooKeeperDecoder.notification(frame);
+            interceptor.notified(event.getType().name(), String.valueOf(event.getPath()));
+        } else if (!interception.replyPasses(xid(frame), frame)) {
+            return Optional.empty();
+        }
+        return relayed;
+    }
+
+    private static int xid(byte[] frame) {
+        return ByteBuffer.wrap(frame).getInt(XID);
+    }
+}

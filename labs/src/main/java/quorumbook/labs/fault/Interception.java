@@ -1,0 +1,65 @@
+package quorumbook.labs.fault;
+
+import java.io.InterruptedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import quorumbook.labs.fault.Interceptor.Reply;
+import quorumbook.labs.fault.Interceptor.ReplyHandler;
+
+/** Matches one connection's replies to its requests, and passes both to an {@link Interceptor}. */
+final class Interception {
+    /** A server that closes the connection sends no reply. */
+    private static final long MAX_HOLD_SECONDS = 30;
+
+    private static final int MAX_PENDING = 10_000;
+
+    private final Interceptor interceptor;
+    private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
+    private volatile CountDownLatch hold = new CountDownLatch(0);
+    private volatile boolean lost;
+
+    private record Pending(ReplyHandler handler, Function<byte[], Reply> decoder, CountDownLatch handled) {}
+
+    Interception(Interceptor interceptor) {
+        this.interceptor = interceptor;
+    }
+
+    /** Waits for a reply that later requests must not overtake. Returns false if the connection was lost with it. */
+    boolean awaitTurn() throws InterruptedIOException {
+        try {
+            return hold.await(MAX_HOLD_SECONDS, TimeUnit.SECONDS) && !lost;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("The proxy was interrupted while it held a request.");
+        }
+    }
+
+    boolean requestPasses(int id, ClientRequest request, Function<byte[], Reply> replyDecoder) {
+        Optional<ReplyHandler> handler = lost ? Optional.empty() : interceptor.request(request);
+        if (handler.isPresent() && pending.size() < MAX_PENDING) {
+            CountDownLatch handled = new CountDownLatch(1);
+            pending.put(id, new Pending(handler.get(), replyDecoder, handled));
+            if (handler.get().holdsLaterRequests()) {
+                hold = handled;
+            }
+        }
+        return handler.isPresent();
+    }
+
+    boolean replyPasses(int id, byte[] frame) {
+        Pending request = pending.remove(id);
+        if (request == null) {
+            return true;
+        }
+        try {
+            lost = !request.handler().passes(request.decoder().apply(frame));
+            return !lost;
+        } finally {
+            request.handled().countDown();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package quorumbook.labs.fault;
+
+import java.util.Optional;
+
+/**
+ * Sees the requests on a {@link ClientLink}, except for a client's housekeeping such as pings, and can hold or lose each one. Its
+ * methods run on the proxy's threads, and the frame waits until they return.
+ */
+public interface Interceptor {
+    /** Called before the server gets the request. Empty loses the request, and the connection with it. */
+    Optional<ReplyHandler> request(ClientRequest request);
+
+    /** A watch has fired; {@code type} is a name such as {@code NodeDeleted}. */
+    void notified(String type, String path);
+
+    /** A ZooKeeper server has answered a client's connect request. */
+    void connected(Handshake handshake);
+
+    /** Decides what happens to the reply to one request. */
+    @FunctionalInterface
+    interface ReplyHandler {
+        /** Called before the client gets the reply. False loses the reply, and the connection with it. */
+        boolean passes(Reply reply);
+
+        /** Whether a ZooKeeper client's later requests wait for {@link #passes}, so that it acts between two requests. */
+        default boolean holdsLaterRequests() {
+            return false;
+        }
+    }
+
+    /** @param text the error's name, or a short form of the result */
+    record Reply(boolean ok, String text) {
+        static final Reply OK = new Reply(true, "ok");
+    }
+}

@@ -1,0 +1,177 @@
+package quorumbook.labs.fault;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.MultiResponse;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.GetChildrenResponse;
+import org.apache.zookeeper.proto.GetDataResponse;
+import org.apache.zookeeper.proto.WatcherEvent;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.fault.Interceptor.Reply;
+
+/** Describes ZooKeeper's frames, which begin with their length. */
+final class ZooKeeperDecoder {
+    private static final int TYPE = 8;
+    private static final int REQUEST_BODY = 12;
+    private static final int ERROR = 16;
+    private static final int REPLY_BODY = 20;
+    private static final int MAX_TEXT = 200;
+    private static final int MAX_SHOWN_DATA = 40;
+
+    private static final Map<Integer, String> OPERATIONS = Map.ofEntries(
+            Map.entry(OpCode.create, "create"),
+            Map.entry(OpCode.create2, "create"),
+            Map.entry(OpCode.createContainer, "create"),
+            Map.entry(OpCode.createTTL, "create"),
+            Map.entry(OpCode.delete, "delete"),
+            Map.entry(OpCode.exists, "exists"),
+            Map.entry(OpCode.getData, "getData"),
+            Map.entry(OpCode.setData, "setData"),
+            Map.entry(OpCode.getACL, "getACL"),
+            Map.entry(OpCode.setACL, "setACL"),
+            Map.entry(OpCode.getChildren, "getChildren"),
+            Map.entry(OpCode.getChildren2, "getChildren"),
+            Map.entry(OpCode.getAllChildrenNumber, "getAllChildrenNumber"),
+            Map.entry(OpCode.getEphemerals, "getEphemerals"),
+            Map.entry(OpCode.sync, "sync"),
+            Map.entry(OpCode.check, "check"),
+            Map.entry(OpCode.multi, "multi"),
+            Map.entry(OpCode.multiRead, "multi"),
+            Map.entry(OpCode.addWatch, "addWatch"),
+            Map.entry(OpCode.checkWatches, "removeWatches"),
+            Map.entry(OpCode.removeWatches, "removeAllWatches"));
+
+    private ZooKeeperDecoder() {}
+
+    /** Empty for housekeeping, such as pings and Curator's read of the ensemble's configuration, and for a malformed request. */
+    static Optional<ClientRequest> request(byte[] frame) {
+        int type = frame.length < REQUEST_BODY
+                ? OpCode.error
+                : ByteBuffer.wrap(frame).getInt(TYPE);
+        String operation = OPERATIONS.get(type);
+        if (operation == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(decode(operation, RequestKind.ofZooKeeper(type), frame))
+                    .filter(request -> !request.path().equals(ZooDefs.CONFIG_NODE));
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static ClientRequest decode(String operation, Set<RequestKind> kinds, byte[] frame) throws IOException {
+        if (operation.equals("multi")) {
+            String parts = StreamSupport.stream(
+                            read(new MultiOperationRecord(), frame, REQUEST_BODY)
+                                    .spliterator(),
+                            false)
+                    .map(part -> OPERATIONS.get(part.getType()) + " " + name(String.valueOf(part.getPath())))
+                    .collect(Collectors.joining(", ", "[", "]"));
+            return new ClientRequest(
+                    operation, limited(RequestedPaths.of(frame).findFirst().orElse("")), limited(parts), false, kinds);
+        }
+        BinaryInputArchive in = archive(frame, REQUEST_BODY);
+        String path = limited(String.valueOf(in.readString("path")));
+        String details = switch (operation) {
+            case "setData" -> data(in.readBuffer("data")) + " v" + in.readInt("version");
+            case "delete" -> "v" + in.readInt("version");
+            default -> "";
+        };
+        boolean watch = operation.equals("addWatch") || (kinds.contains(RequestKind.READ) && in.readBool("watch"));
+        return new ClientRequest(operation, path, details, watch, kinds);
+    }
+
+    static Reply reply(ClientRequest request, byte[] frame) {
+        int error = ByteBuffer.wrap(frame).getInt(ERROR);
+        try {
+            if (error != 0) {
+                return error(error);
+            }
+            return request.operation().equals("multi")
+                    ? ofMulti(frame)
+                    : new Reply(true, limited(result(request, frame)));
+        } catch (IOException | IllegalArgumentException e) {
+            return new Reply(error == 0, "%d bytes".formatted(frame.length));
+        }
+    }
+
+    private static String result(ClientRequest request, byte[] frame) throws IOException {
+        return switch (request.operation()) {
+            case "create" -> name(archive(frame, REPLY_BODY).readString("path"));
+            case "exists" -> "found";
+            case "getChildren" ->
+                new TreeSet<>(read(new GetChildrenResponse(), frame, REPLY_BODY).getChildren()).toString();
+            case "getData" -> {
+                GetDataResponse response = read(new GetDataResponse(), frame, REPLY_BODY);
+                yield data(response.getData()) + " v" + response.getStat().getVersion();
+            }
+            default -> Reply.OK.text();
+        };
+    }
+
+    /** The header of a transaction that failed has no error. */
+    private static Reply ofMulti(byte[] frame) throws IOException {
+        for (OpResult result : read(new MultiResponse(), frame, REPLY_BODY)) {
+            if (result instanceof OpResult.ErrorResult failed && failed.getErr() != 0) {
+                return error(failed.getErr());
+            }
+        }
+        return Reply.OK;
+    }
+
+    private static Reply error(int code) {
+        return new Reply(
+                false,
+                KeeperException.create(KeeperException.Code.get(code))
+                        .getClass()
+                        .getSimpleName()
+                        .replace("Exception", ""));
+    }
+
+    static WatchedEvent notification(byte[] frame) throws IOException {
+        return new WatchedEvent(read(new WatcherEvent(), frame, REPLY_BODY), WatchedEvent.NO_ZXID);
+    }
+
+    private static String data(byte @Nullable [] data) {
+        if (data == null) {
+            return "null";
+        }
+        return data.length > MAX_SHOWN_DATA
+                ? "(%d bytes)".formatted(data.length)
+                : '"' + new String(data, StandardCharsets.UTF_8) + '"';
+    }
+
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private static String limited(String text) {
+        return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
+    }
+
+    private static <T extends Record> T read(T record, byte[] frame, int from) throws IOException {
+        record.deserialize(archive(frame, from), "");
+        return record;
+    }
+
+    private static BinaryInputArchive archive(byte[] frame, int from) {
+        return BinaryInputArchive.getArchive(new ByteArrayInputStream(frame, from, frame.length - from));
+    }
+}

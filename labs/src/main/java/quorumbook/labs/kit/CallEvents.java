@@ -1,0 +1,39 @@
+package quorumbook.labs.kit;
+
+import java.time.Instant;
+import java.util.Optional;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.program.Program;
+
+/** Describes the end of a worker's call as an event. */
+final class CallEvents {
+    private CallEvents() {}
+
+    static Event.Called of(Instant at, String worker, Call call, Program.End end) {
+        if (end instanceof Program.End.Returned returned) {
+            return new Event.Called(
+                    at, worker, call.method(), Event.CallEnd.RETURNED, unquoted(returned.value()), Optional.empty());
+        }
+        return end instanceof Program.End.Threw threw
+                ? new Event.Called(at, worker, call.method(), Event.CallEnd.THREW, threw.exception(), Optional.empty())
+                : new Event.Called(
+                        at,
+                        worker,
+                        call.method(),
+                        Event.CallEnd.EXITED,
+                        ((Program.End.JvmGone) end).how(),
+                        Optional.empty());
+    }
+
+    static Event.Called timedOut(Instant at, String worker, Call call, Waited waited) {
+        return new Event.Called(at, worker, call.method(), Event.CallEnd.TIMED_OUT, "", Optional.of(waited));
+    }
+
+    /** JShell shows a string as a literal. */
+    private static String unquoted(String shown) {
+        return shown.matches("(?s)\"(?:[^\"\\\\]++|\\\\[\"\\\\nrtbf0-7])*+\"")
+                ? shown.substring(1, shown.length() - 1).translateEscapes()
+                : shown;
+    }
+}

@@ -1,0 +1,52 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Event;
+
+/** Keeps the first reason for which a case ends. Its disturbances run on the proxy's threads, and can end it from there. */
+final class CaseEnd {
+    // Guarded by this.
+    private Optional<List<Event>> failure = Optional.empty();
+    private Optional<String> check = Optional.empty();
+    private Optional<Exception> error = Optional.empty();
+    private volatile boolean over;
+
+    boolean isOver() {
+        return over;
+    }
+
+    /** Other threads may have recorded more since the event that shows the failure. */
+    synchronized void fail(List<Event> events, Optional<String> charged) {
+        int end = events.size();
+        while (end > 0 && !showsFailure(events.get(end - 1))) {
+            end--;
+        }
+        if (end == 0) {
+            error(new IllegalStateException(
+                    "A case ended without a failure. Use expect(…) instead of continueIf(…) in a search."));
+        } else if (!over) {
+            failure = Optional.of(events.subList(0, end));
+            check = charged;
+            over = true;
+        }
+    }
+
+    private static boolean showsFailure(Event event) {
+        return event instanceof Event.Violated
+                || (event instanceof Event.Called call && call.end() != Event.CallEnd.RETURNED)
+                || (event instanceof Event.Awaited wait && !wait.actual().equals(wait.expected()));
+    }
+
+    synchronized void error(Exception cause) {
+        if (!over) {
+            error = Optional.of(cause);
+            over = true;
+        }
+    }
+
+    synchronized CaseResult finish(Injector injector) {
+        over = true;
+        return new CaseResult(injector.trace(), injector.reachedAll(), failure, check, error);
+    }
+}

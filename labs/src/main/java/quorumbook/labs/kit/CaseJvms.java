@@ -1,0 +1,55 @@
+package quorumbook.labs.kit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.fault.ClientLinks;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.program.Programs;
+import quorumbook.labs.program.SharedJvm;
+
+/** The JVMs that cases share: one for the first worker of every case, one for the second, and so on. */
+final class CaseJvms implements AutoCloseable {
+    private final Programs programs;
+    // Guarded by this.
+    private final Map<Integer, SharedJvm> jvms = new HashMap<>();
+    private final List<ClientLinks> proxies = new ArrayList<>();
+    private boolean closed;
+
+    CaseJvms(Programs programs) {
+        this.programs = programs;
+    }
+
+    Programs forWorker(int index) {
+        return (client, reach, call, sink) -> jvm(index).start(client, reach, call, sink);
+    }
+
+    private synchronized SharedJvm jvm(int index) throws NotRunnableException {
+        if (closed) {
+            throw new ClusterException("The check was stopped.");
+        }
+        SharedJvm jvm = jvms.get(index);
+        if (jvm == null) {
+            jvm = programs.share();
+            jvms.put(index, jvm);
+        }
+        return jvm;
+    }
+
+    synchronized void closeAfterwards(ClientLinks links) {
+        if (closed) {
+            links.close();
+        } else {
+            proxies.add(links);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        jvms.values().forEach(SharedJvm::close);
+        proxies.forEach(ClientLinks::close);
+    }
+}

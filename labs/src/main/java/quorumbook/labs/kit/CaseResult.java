@@ -1,0 +1,24 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.search.Trace;
+
+/**
+ * How one case ended.
+ *
+ * @param failure its events up to the expectation that was not met
+ * @param check the id of the check that is charged with the failure, unless that is the check of the phase
+ * @param error what the scenario threw
+ */
+record CaseResult(
+        Trace trace,
+        boolean reached,
+        Optional<List<Event>> failure,
+        Optional<String> check,
+        Optional<Exception> error) {
+    boolean passed() {
+        return failure.isEmpty() && error.isEmpty();
+    }
+}

@@ -1,0 +1,129 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.Handshake;
+import quorumbook.labs.fault.Interceptor;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Disturbance.Timing;
+import quorumbook.labs.program.Report;
+
+/** Records what one worker of a case sends and receives, and applies the disturbances that the {@link Injector} chooses. */
+final class CaseTraffic implements Interceptor {
+    /** A program that sends requests in a loop must not fill the memory. */
+    private static final int MAX_EVENTS = 5_000;
+
+    /** A client that has not reconnected after this time was probably closed. */
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(1);
+
+    private final Case run;
+    private final Injector injector;
+    private final String worker;
+    private final AtomicInteger events = new AtomicInteger();
+    private volatile long activeAt = System.nanoTime();
+    private volatile boolean reconnecting;
+
+    CaseTraffic(Case run, Injector injector, String worker) {
+        this.run = run;
+        this.injector = injector;
+        this.worker = worker;
+    }
+
+    Duration quietFor() {
+        Duration quiet = Duration.ofNanos(System.nanoTime() - activeAt);
+        return reconnecting && quiet.compareTo(RECONNECT_TIME) < 0 ? Duration.ZERO : quiet;
+    }
+
+    @Override
+    public Optional<ReplyHandler> request(ClientRequest request) {
+        activeAt = System.nanoTime();
+        reconnecting = false;
+        Optional<Disturbance> planned =
+                injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST, Timing.BEFORE_REPLY));
+        if (planned.filter(each -> each.timing == Timing.BEFORE_REQUEST && disconnects(each, request))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Disturbance> atReply = planned.filter(each -> each.timing == Timing.BEFORE_REPLY);
+        return Optional.of(new ReplyHandler() {
+            @Override
+            public boolean passes(Reply reply) {
+                record(request, reply);
+                return atReply.filter(each -> disconnects(each, request)).isEmpty();
+            }
+
+            @Override
+            public boolean holdsLaterRequests() {
+                return atReply.isPresent();
+            }
+        });
+    }
+
+    void reported(Report report) {
+        ClientRequest point =
+                new ClientRequest("report " + report.what(), report.what(), report.value(), false, Set.of());
+        injector.visit(worker, point, EnumSet.of(Timing.DURING_REPORT)).ifPresent(planned -> apply(planned, point));
+    }
+
+    private boolean disconnects(Disturbance disturbance, ClientRequest request) {
+        return apply(disturbance, request) && disturbance.effect.disconnects();
+    }
+
+    private boolean apply(Disturbance disturbance, ClientRequest request) {
+        if (!injector.begin(worker, disturbance)) {
+            return false;
+        }
+        Disturbance.Effect effect = disturbance.effect;
+        try {
+            if (effect.disconnects() && disturbance.timing == Timing.BEFORE_REQUEST) {
+                record(request, new Reply(false, ""));
+            }
+            Event.Intervention cause =
+                    effect.disconnects() ? Event.Intervention.DISCONNECTION : Event.Intervention.DISTURBANCE;
+            run.intervene(cause, effect.description(), () -> effect.action().run(request));
+        } catch (Exception e) {
+            run.endWith(e);
+        } finally {
+            reconnecting = effect.disconnects();
+            activeAt = System.nanoTime();
+            injector.end();
+        }
+        return true;
+    }
+
+    private void record(ClientRequest request, Reply reply) {
+        record(at -> new Event.Requested(
+                at,
+                worker,
+                request.operation(),
+                request.path(),
+                request.details(),
+                request.watch(),
+                reply.ok(),
+                reply.text()));
+    }
+
+    @Override
+    public void notified(String type, String path) {
+        record(at -> new Event.Notified(at, worker, type, path));
+    }
+
+    @Override
+    public void connected(Handshake handshake) {
+        activeAt = System.nanoTime();
+        reconnecting = false;
+    }
+
+    private void record(Function<Instant, Event> event) {
+        activeAt = System.nanoTime();
+        if (events.incrementAndGet() <= MAX_EVENTS) {
+            run.record(event);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.search.Injection;
+import quorumbook.labs.search.Plan;
+import quorumbook.labs.search.Point;
+import quorumbook.labs.search.Trace;
+import quorumbook.labs.search.Visit;
+
+/** Numbers the points of one case, and says at which of them its plan has a disturbance. Its own lock guards all fields. */
+final class Injector {
+    /** A program that backs off exponentially may be right, so repeating ends when one of its pauses is this long. */
+    private static final Duration LONG_PAUSE = Duration.ofMillis(1500);
+
+    private static final Duration MAX_REPEATING = Duration.ofSeconds(8);
+    private static final int MAX_VISITS = 1_000;
+
+    private final Plan plan;
+    private final Map<String, Window> windows = new HashMap<>();
+    private final Map<String, Integer> windowCounts = new HashMap<>();
+    private final Set<Disturbance> used = new HashSet<>();
+    private final List<Visit> visits = new ArrayList<>();
+    private boolean lostProtectedCreate;
+    private int begun;
+    private int repeatsLeft;
+    private int applied;
+    private int running;
+    private long begunAt;
+    private long lastAt = System.nanoTime();
+
+    private record Window(String name, List<Disturbance> disturbances, Map<String, Integer> occurrences) {}
+
+    Injector(Plan plan) {
+        this.plan = plan;
+    }
+
+    synchronized void open(String worker, List<Disturbance> disturbances) {
+        windows.put(
+                worker,
+                new Window(worker + "#" + windowCounts.merge(worker, 1, Integer::sum), disturbances, new HashMap<>()));
+    }
+
+    synchronized boolean hasWindows() {
+        return !windows.isEmpty();
+    }
+
+    synchronized void closeWindows() {
+        windows.clear();
+    }
+
+    /** Passes a point. If it returns a disturbance, call {@link #begin} and {@link #end} around its action. */
+    synchronized Optional<Disturbance> visit(String worker, ClientRequest request, Set<Disturbance.Timing> timings) {
+        Window window = windows.get(worker);
+        List<Integer> applicable = window == null
+                ? List.of()
+                : IntStream.range(0, window.disturbances().size())
+                        .filter(index -> timings.contains(window.disturbances().get(index).timing)
+                                && window.disturbances().get(index).filter.test(request))
+                        .boxed()
+                        .toList();
+        if (window == null || applicable.isEmpty()) {
+            return Optional.empty();
+        }
+        Point point = new Point(
+                window.name(), request.operation(), window.occurrences().merge(request.operation(), 1, Integer::sum));
+        List<Injection> possible = applicable.stream()
+                .filter(index -> isAllowedNow(window.disturbances().get(index), request))
+                .map(index -> new Injection(
+                        point, index, Math.max(1, window.disturbances().get(index).repeats)))
+                .toList();
+        if (visits.size() < MAX_VISITS) {
+            visits.add(new Visit(point, possible));
+        }
+        for (Injection candidate : possible) {
+            if (takeNext(candidate) || takeRepeat(candidate)) {
+                Disturbance disturbance = window.disturbances().get(candidate.disturbance());
+                used.add(disturbance);
+                lostProtectedCreate |= losesProtectedCreate(disturbance, request);
+                return Optional.of(disturbance);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isAllowedNow(Disturbance disturbance, ClientRequest request) {
+        return (begun > 0 || !disturbance.recoveryOnly)
+                && (disturbance.repeats > 0 || !used.contains(disturbance))
+                && !(lostProtectedCreate && losesProtectedCreate(disturbance, request));
+    }
+
+    /** A protected create of Curator 5.9 returns null if its second attempt is lost too. That is not the learner's mistake. */
+    private static boolean losesProtectedCreate(Disturbance disturbance, ClientRequest request) {
+        return disturbance.effect.disconnects()
+                && request.is(RequestKind.CREATE)
+                && request.path().contains("/_c_");
+    }
+
+    private boolean takeNext(Injection candidate) {
+        Optional<Injection> next = next().filter(each ->
+                each.point().equals(candidate.point()) && each.disturbance() == candidate.disturbance());
+        if (next.isPresent()) {
+            begun++;
+            repeatsLeft = next.get().times() - 1;
+            begunAt = System.nanoTime();
+            lastAt = begunAt;
+        }
+        return next.isPresent();
+    }
+
+    private boolean takeRepeat(Injection candidate) {
+        long now = System.nanoTime();
+        if (repeatsLeft == 0 || now - lastAt > LONG_PAUSE.toNanos() || now - begunAt > MAX_REPEATING.toNanos()) {
+            return false;
+        }
+        Injection current = plan.injections().get(begun - 1);
+        boolean repeats =
+                current.point().isSimilarTo(candidate.point()) && current.disturbance() == candidate.disturbance();
+        repeatsLeft -= repeats ? 1 : 0;
+        return repeats;
+    }
+
+    private Optional<Injection> next() {
+        return plan.injections().stream().skip(begun).findFirst();
+    }
+
+    /** False if the scenario has stopped disturbing while the reply was on its way. */
+    synchronized boolean begin(String worker, Disturbance disturbance) {
+        Window window = windows.get(worker);
+        if (window == null || !window.disturbances().contains(disturbance)) {
+            return false;
+        }
+        applied++;
+        running++;
+        return true;
+    }
+
+    synchronized void end() {
+        running--;
+        lastAt = System.nanoTime();
+    }
+
+    /** Whether the plan has a point in an open window that the program has not reached yet. */
+    synchronized boolean awaitsPoint() {
+        return next().filter(next -> windows.values().stream()
+                        .anyMatch(window -> window.name().equals(next.point().window())))
+                .isPresent();
+    }
+
+    synchronized boolean isRunning() {
+        return running > 0;
+    }
+
+    /** The time since the last disturbance ended, or else since the case began. */
+    synchronized Duration undisturbedFor() {
+        return running > 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastAt);
+    }
+
+    synchronized int applied() {
+        return applied;
+    }
+
+    synchronized boolean reachedAll() {
+        return applied >= plan.injections().size();
+    }
+
+    synchronized Trace trace() {
+        return new Trace(plan, visits);
+    }
+}

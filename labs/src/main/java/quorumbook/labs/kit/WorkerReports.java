@@ -1,0 +1,85 @@
+package quorumbook.labs.kit;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.program.Halt;
+import quorumbook.labs.program.Report;
+
+/** Receives one worker's {@code report} calls. The program waits in the call until {@link #receive} returns. */
+final class WorkerReports {
+    private final Trial trial;
+    private final Map<String, String> last = new ConcurrentHashMap<>();
+    private final AtomicInteger count = new AtomicInteger();
+    private volatile Consumer<Report> listener = this::record;
+    private volatile Predicate<Report> holdAt = report -> false;
+    private volatile Halt hold = new Halt();
+    private volatile boolean held;
+
+    WorkerReports(Trial trial) {
+        this.trial = trial;
+    }
+
+    void sendTo(Consumer<Report> handler) {
+        listener = handler;
+    }
+
+    void holdAt(Predicate<Report> matching) {
+        hold = new Halt();
+        holdAt = matching;
+    }
+
+    void releaseUntil(Predicate<Report> matching) {
+        Halt current = hold;
+        holdAt(matching);
+        held = false;
+        current.goOn();
+    }
+
+    boolean isHeld() {
+        return held;
+    }
+
+    void release() {
+        holdAt = report -> false;
+        hold.goOn();
+    }
+
+    /** @param disturbance runs after the listener, and before the program is held */
+    void receive(Report report, Runnable disturbance) {
+        Halt halt = hold;
+        boolean holds = holdAt.test(report);
+        listener.accept(report);
+        disturbance.run();
+        if (holds) {
+            held = true;
+            boolean released = halt.standStill();
+            held = false;
+            if (!released) {
+                throw new ClusterException(report.client() + " was held for too long. Is the machine busy?");
+            }
+        }
+    }
+
+    private void record(Report report) {
+        if (count.incrementAndGet() <= Worker.MAX_REPORTS) {
+            trial.record(at -> new Event.Reported(at, report.client(), report.what(), report.value()));
+            last.put(report.what(), report.value());
+        } else {
+            last.replace(report.what(), report.value());
+        }
+    }
+
+    Optional<String> last(String what) {
+        return Optional.ofNullable(last.get(what));
+    }
+
+    boolean isEmpty() {
+        return last.isEmpty();
+    }
+}

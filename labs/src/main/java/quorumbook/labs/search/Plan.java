@@ -1,0 +1,38 @@
+package quorumbook.labs.search;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One case of a search: a scenario, by its index, and what is injected into it, in order. */
+public record Plan(int scenario, List<Injection> injections) {
+    public Plan {
+        injections = List.copyOf(injections);
+    }
+
+    public static Plan undisturbed(int scenario) {
+        return new Plan(scenario, List.of());
+    }
+
+    Plan then(Injection next) {
+        return new Plan(
+                scenario, Stream.concat(injections.stream(), Stream.of(next)).toList());
+    }
+
+    public boolean repeats() {
+        return injections.stream().anyMatch(injection -> injection.times() > 1);
+    }
+
+    /** Identifies the case in a history: {@code "s1, d2 at client#1 getData 3 x6"}. */
+    public String id() {
+        return injections.stream()
+                .map(each -> ", d%d at %s %s %d%s"
+                        .formatted(
+                                each.disturbance() + 1,
+                                each.point().window(),
+                                each.point().operation(),
+                                each.point().occurrence(),
+                                each.times() > 1 ? " x" + each.times() : ""))
+                .collect(Collectors.joining("", "s" + (scenario + 1), ""));
+    }
+}

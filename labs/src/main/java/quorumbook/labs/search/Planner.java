@@ -1,0 +1,112 @@
+package quorumbook.labs.search;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives the next cases from the traces of earlier ones. The choice depends on the seed and the traces alone, never on time.
+ *
+ * @param undisturbed the trace of each scenario, in the scenarios' order
+ * @param budget the most disturbed cases
+ */
+public record Planner(List<Trace> undisturbed, int budget, long seed) {
+    /** Repeated disturbances take the longest. */
+    private static final int MAX_REPEATS = 6;
+
+    /** One disturbance at one point. A third of the budget is left for {@link #followUps}. */
+    public List<Plan> singles() {
+        return sample(
+                undisturbed.stream()
+                        .flatMap(trace -> possible(trace.visits())
+                                .map(next -> trace.plan().then(next.once())))
+                        .toList(),
+                budget - budget / 3);
+    }
+
+    /** A second disturbance in the recovery from the first, and then one disturbance many times in a row. */
+    public List<Plan> followUps(List<Trace> singles) {
+        int left = budget - singles.size();
+        List<Plan> repeats = repeats(singles, Math.min(MAX_REPEATS, (left + 1) / 2));
+        List<Plan> pairs = singles.stream()
+                .flatMap(trace ->
+                        possible(recovery(trace)).map(next -> trace.plan().then(next.once())))
+                .toList();
+        return Stream.concat(sample(pairs, left - repeats.size()).stream(), repeats.stream())
+                .toList();
+    }
+
+    /** An operation that only the recovery uses may have a retry limit of its own. */
+    private List<Plan> repeats(List<Trace> singles, int limit) {
+        List<Plan> direct = sample(
+                undisturbed.stream()
+                        .flatMap(trace -> possible(trace.visits()).map(trace.plan()::then))
+                        .filter(Plan::repeats)
+                        .toList(),
+                limit);
+        List<Plan> inRecovery = singles.stream()
+                .flatMap(trace -> possible(recovery(trace))
+                        .filter(next -> undisturbedOf(trace).visits().stream()
+                                .noneMatch(usual -> usual.point().isSimilarTo(next.point())))
+                        // The first disturbance counts, so that an author knows the most that a program must survive.
+                        .map(next ->
+                                trace.plan().then(new Injection(next.point(), next.disturbance(), next.times() - 1))))
+                .filter(Plan::repeats)
+                .toList();
+        return Stream.concat(direct.stream(), sample(inRecovery, limit - direct.size()).stream())
+                .toList();
+    }
+
+    private Trace undisturbedOf(Trace trace) {
+        return undisturbed.get(trace.plan().scenario());
+    }
+
+    private List<Visit> recovery(Trace trace) {
+        return trace.recovery(undisturbedOf(trace));
+    }
+
+    private static Stream<Injection> possible(List<Visit> visits) {
+        return visits.stream().flatMap(visit -> visit.possible().stream());
+    }
+
+    /** Takes the first plan of each group of similar ones, then the last of each, then others at random. The order stays. */
+    private List<Plan> sample(List<Plan> plans, int limit) {
+        Comparator<Plan> atRandom = Comparator.comparingLong(
+                plan -> new SplittableRandom(seed + plan.id().hashCode()).nextLong());
+        Map<Plan, Integer> rounds = new HashMap<>();
+        for (List<Plan> group :
+                plans.stream().collect(Collectors.groupingBy(Planner::group)).values()) {
+            List<Plan> ordered = Stream.concat(
+                            Stream.of(group.get(0), group.get(group.size() - 1)),
+                            group.stream().sorted(atRandom))
+                    .distinct()
+                    .toList();
+            for (int round = 0; round < ordered.size(); round++) {
+                rounds.put(ordered.get(round), round);
+            }
+        }
+        Set<Plan> chosen = plans.stream()
+                .sorted(Comparator.comparingInt((Plan plan) -> rounds.getOrDefault(plan, 0))
+                        .thenComparing(atRandom))
+                .limit(limit)
+                .collect(Collectors.toSet());
+        return plans.stream().filter(chosen::contains).toList();
+    }
+
+    /** The plan without its occurrence numbers. */
+    private static Plan group(Plan plan) {
+        return new Plan(
+                plan.scenario(),
+                plan.injections().stream()
+                        .map(each -> new Injection(
+                                new Point(each.point().window(), each.point().operation(), 0),
+                                each.disturbance(),
+                                each.times()))
+                        .toList());
+    }
+}

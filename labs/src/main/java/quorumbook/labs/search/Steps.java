@@ -1,0 +1,62 @@
+package quorumbook.labs.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Step;
+
+/** Turns the events of a case into the steps of a {@link Counterexample}. */
+final class Steps {
+    private final List<Step> steps = new ArrayList<>();
+    private int requests;
+
+    private Steps() {}
+
+    static List<Step> of(List<Event> events) {
+        Steps all = new Steps();
+        for (Event event : events) {
+            all.addIfOfProgram(event);
+            all.addIfOfLab(event);
+        }
+        return all.steps;
+    }
+
+    private void addIfOfProgram(Event event) {
+        if (event instanceof Event.Requested request) {
+            steps.add(new Step(Kind.REQUEST, ++requests, request.worker(), request.describe(), request.reply()));
+        } else if (event instanceof Event.Notified watch) {
+            add(Kind.PROGRAM, watch.worker(), Sentence.of("watch event {0} {1}", watch.type(), watch.path()));
+        } else if (event instanceof Event.Reported report) {
+            add(
+                    Kind.PROGRAM,
+                    report.worker(),
+                    Sentence.of(
+                            report.value().isEmpty() ? "report(\"{0}\")" : "report(\"{0}\", {1})",
+                            report.what(),
+                            report.value()));
+        } else if (event instanceof Event.Called call) {
+            add(Kind.PROGRAM, call.worker(), Sentence.of(template(call.end()), call.method(), call.value()));
+        }
+    }
+
+    private static String template(Event.CallEnd end) {
+        return switch (end) {
+            case RETURNED -> "{0} returned {1}";
+            case THREW -> "{0} threw {1}";
+            case EXITED -> "the JVM {1}";
+            case TIMED_OUT -> "{0} did not return";
+        };
+    }
+
+    private void addIfOfLab(Event event) {
+        if (event instanceof Event.Intervened lab) {
+            add(lab.cause() == Event.Intervention.SCENARIO ? Kind.SCENARIO : Kind.DISTURBANCE, "", lab.what());
+        }
+    }
+
+    private void add(Kind kind, String worker, Sentence text) {
+        steps.add(new Step(kind, 0, worker, text.toString().strip(), ""));
+    }
+}

@@ -1,0 +1,32 @@
+package quorumbook.labs.search;
+
+import java.util.List;
+
+/** The points that a case has passed, in order. */
+public record Trace(Plan plan, List<Visit> visits) {
+    public Trace {
+        visits = List.copyOf(visits);
+    }
+
+    /** The visits that only this case's disturbance has caused: those after it, without the end that the undisturbed case has too. */
+    List<Visit> recovery(Trace undisturbed) {
+        Point disturbed = plan.injections().get(0).point();
+        List<Visit> now = after(disturbed);
+        List<Visit> usual = undisturbed.after(disturbed);
+        int common = 0;
+        while (common < Math.min(now.size(), usual.size())
+                && now.get(now.size() - 1 - common)
+                        .point()
+                        .isSimilarTo(usual.get(usual.size() - 1 - common).point())) {
+            common++;
+        }
+        return now.subList(0, now.size() - common);
+    }
+
+    private List<Visit> after(Point point) {
+        return visits.stream()
+                .dropWhile(visit -> !visit.point().equals(point))
+                .skip(1)
+                .toList();
+    }
+}
