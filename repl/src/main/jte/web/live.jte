@@ -35,6 +35,9 @@
                                     @endfor
                                 </dl>
                             @endif
+                            @if(!claim.example().isEmpty())
+                                <pre tabindex="0">${claim.example()}</pre>
+                            @endif
                         </div>
                     </li>
                 @endfor

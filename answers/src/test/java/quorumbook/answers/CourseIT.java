@@ -4,14 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.HistoryFile;
 import quorumbook.repl.file.WholeFile;
 
 /** A teacher's way from {@code new} to grades, in a folder outside the checkout. */
@@ -57,6 +61,42 @@ class CourseIT {
         assertThat(folder.resolve("autograder/course.conf.sh"))
                 .content(UTF_8)
                 .contains("shop/opening zookeeper/node-kinds");
+    }
+
+    @Test
+    void aSearchTriesTheSameCasesAtAnySpeedAndChargesNoFailureThatOnlySharingAJvmCauses() throws Exception {
+        Path source = Answers.FOLDER.resolve("src/test/resources/barrier-course");
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve("course").resolve(source.relativize(file)));
+            }
+        }
+
+        assertThat(run(0, "prove", "--course", "course", "--record", "--approve"))
+                .contains("6 answers: 6 as declared.");
+
+        Path answers = folder.resolve("course/answers/shop/barrier");
+        assertThat(cases(answers.resolve("answer-slow.recording.gz")))
+                .hasSize(3)
+                .isEqualTo(cases(answers.resolve("answer.recording.gz")));
+        assertThat(cases(answers.resolve("answer-needs-its-own-jvm.recording.gz")))
+                .extracting(Event.SearchedCase::outcome)
+                .contains(Event.CaseOutcome.NOT_REPRODUCED);
+        assertThat(answers.resolve("wrong/never-waits.page.txt")).content(UTF_8).contains("it has returned");
+        assertThat(answers.resolve("wrong/looks-then-watches.page.txt"))
+                .content(UTF_8)
+                .containsSubsequence("1  exists /door", "the door is deleted", "2  getData /door +watch", "NoNode");
+    }
+
+    private static List<Event.SearchedCase> cases(Path recording) throws IOException {
+        try (InputStream gzip = new GZIPInputStream(Files.newInputStream(recording))) {
+            String history = new String(gzip.readAllBytes(), UTF_8).split("\n", 2)[1];
+            return HistoryFile.parse("history", history)
+                    .history()
+                    .last(Event.Searched.class)
+                    .orElseThrow()
+                    .cases();
+        }
     }
 
     private List<Path> receipts() throws IOException {

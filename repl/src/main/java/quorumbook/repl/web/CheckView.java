@@ -10,15 +10,22 @@ import java.util.OptionalLong;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.repl.timeline.ExampleText;
 
 /** The last check, with a link from each failed claim to its frame. */
 public record CheckView(String outcome, String summary, List<Claim> claims) {
     /**
      * @param details label and text, such as "expected" and what was expected
      * @param frame where it failed, if that frame is kept
+     * @param example the steps of a search's failing case, or empty
      */
     public record Claim(
-            String outcome, String symbol, String text, List<Map.Entry<String, String>> details, OptionalLong frame) {}
+            String outcome,
+            String symbol,
+            String text,
+            List<Map.Entry<String, String>> details,
+            OptionalLong frame,
+            String example) {}
 
     /** @param ended when the check ended, for a failure that names no event */
     static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended) {
@@ -30,12 +37,12 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
         List<Claim> claims = report.judged().stream()
                 // Failures first, because the panel is small.
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
-                .map(each -> claim(each, frameOf(report, each, frames, ended)))
+                .map(each -> claim(report, each, frameOf(report, each, frames, ended)))
                 .toList();
         return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, claims);
     }
 
-    private static Claim claim(Report.Judged judged, OptionalLong frame) {
+    private static Claim claim(Report report, Report.Judged judged, OptionalLong frame) {
         String text = judged.check().claim();
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
@@ -47,7 +54,9 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                             Map.entry("expected", fail.expected()),
                             Map.entry("actual", fail.actual()),
                             Map.entry("see", fail.see())),
-                    frame);
+                    frame,
+                    ExampleText.of(report.history(), fail.events(), ExampleText.SCREEN_ROWS)
+                            .text());
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             return new Claim(
@@ -55,11 +64,12 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                     "?",
                     text,
                     List.of(Map.entry("unknown", unknown.why()), Map.entry("next", unknown.next())),
-                    OptionalLong.empty());
+                    OptionalLong.empty(),
+                    "");
         }
         return verdict instanceof Verdict.Pass
-                ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty())
-                : new Claim("skipped", "–", text, List.of(), OptionalLong.empty());
+                ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), "")
+                : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), "");
     }
 
     /** The last frame that is not later than the failure's last event. */

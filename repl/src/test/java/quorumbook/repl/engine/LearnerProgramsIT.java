@@ -26,6 +26,7 @@ import quorumbook.labs.program.Program.End;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
 import quorumbook.repl.tools.LiveCluster;
 
 /** Copies of the learner's program in JVMs of their own. */
@@ -412,5 +413,54 @@ final class LearnerProgramsIT {
         define("report(\"what\", \"value\"); report(\"alone\");");
 
         assertThat(heard.events()).containsExactly("reported: what value", "reported: alone");
+    }
+
+    @Test
+    void instancesShareAJvmButNeitherVariablesNorAddressesNorReports() throws Exception {
+        define("int calls = 10;");
+        define(
+                "int count(String word) { CompletableFuture.runAsync(() -> report(word, connectString())).join(); return ++calls; }");
+        try (SharedJvm jvm = programs.share()) {
+            Program first = jvm.start("first", new Reach("localhost:1", ""), "count(\"a \\\"b\\\"\")", reports::add);
+            assertThat(end(first)).isEqualTo(new End.Returned("11"));
+            Program second = jvm.start("second", new Reach("localhost:2", ""), "count(\"c\")", reports::add);
+
+            assertThat(end(second)).isEqualTo(new End.Returned("11"));
+            assertThat(second.pid()).isEqualTo(first.pid());
+            assertThat(reports)
+                    .extracting(report -> report.client() + " " + report.what() + " " + report.value())
+                    .containsExactly("first a \"b\" localhost:1", "second c localhost:2");
+        }
+    }
+
+    @Test
+    void aKilledInstanceLeavesALoopThatCatchesEverything() throws Exception {
+        define(
+                "void spin() { System.getProperties().put(\"spinner\", Thread.currentThread()); report(\"began\"); while (true) { try { Thread.sleep(1); } catch (Throwable e) { } } }");
+        try (SharedJvm jvm = programs.share()) {
+            Program spinner = jvm.start("spinner", NOWHERE, "spin()", reports::add);
+            assertThat(Eventually.holds(PATIENCE, () -> !reports.isEmpty())).isTrue();
+
+            spinner.kill();
+
+            assertThat(end(jvm.start(
+                            "other",
+                            NOWHERE,
+                            "((Thread) System.getProperties().get(\"spinner\")).join()",
+                            reports::add)))
+                    .isInstanceOf(End.Returned.class);
+        }
+    }
+
+    @Test
+    void aSharedJvmThatHasExitedIsReplacedAndEndsWhenItIsClosed() throws Exception {
+        Program next;
+        try (SharedJvm jvm = programs.share()) {
+            assertThat(end(jvm.start("first", NOWHERE, "System.exit(3)", reports::add)))
+                    .isInstanceOf(End.JvmGone.class);
+            next = jvm.start("second", NOWHERE, "1 + 1", reports::add);
+            assertThat(end(next)).isEqualTo(new End.Returned("2"));
+        }
+        assertThat(Eventually.holds(PATIENCE, () -> !lives(next))).isTrue();
     }
 }
