@@ -318,7 +318,17 @@ public final class Case extends Trial {
     @Override
     <T> Eventually.Sight<T> look(Patience patience, Duration timeout, Callable<T> value, Predicate<? super T> condition)
             throws InterruptedException {
-        return lookSinceDisturbance(patience, timeout.dividedBy(setting.timeoutDivisor()), value, condition);
+        Duration part = timeout.dividedBy(setting.timeoutDivisor());
+        Eventually.Sight<T> seen = lookSinceDisturbance(patience, part, value, condition);
+        // On a busy machine, waiting longer is cheaper than repeating the case in new JVMs.
+        for (int parts = 1;
+                parts < setting.timeoutDivisor()
+                        && !seen.satisfied()
+                        && patience.waited().sparedMillis() < part.toMillis() / 2;
+                parts++) {
+            seen = lookSinceDisturbance(patience, part, value, condition);
+        }
+        return seen;
     }
 
     private <T> Eventually.Sight<T> lookSinceDisturbance(

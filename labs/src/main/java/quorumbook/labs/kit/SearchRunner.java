@@ -107,7 +107,7 @@ final class SearchRunner implements AutoCloseable {
                 }
                 if (!result.passed()) {
                     LoggerFactory.getLogger(SearchRunner.class)
-                            .info(
+                            .warn(
                                     "Repeating the case {} of \"{}\", which ended with {}.",
                                     result.trace().plan().id(),
                                     search.phase,
