@@ -1,5 +1,4 @@
 // caught by: at-most-once-repeats-nothing
-// needs fault: ClientsDelayed
 // Begins to process while the commit is still on its way.
 void atLeastOnce(String topic, String group) throws Exception {
     try (var reader = consumer(group, Map.of("enable.auto.commit", "false"))) {

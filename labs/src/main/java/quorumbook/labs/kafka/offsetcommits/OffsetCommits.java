@@ -1,20 +1,27 @@
 package quorumbook.labs.kafka.offsetcommits;
 
-import static quorumbook.labs.kit.Verdicts.pass;
-
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import quorumbook.labs.Check;
-import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
-import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** Whether a consumer commits before or after processing decides whether a crash loses records or repeats them. */
 public final class OffsetCommits extends Exercise {
+    private static final String LEAST_READS = "atLeastOnce reads a topic";
+    private static final String LEAST_COMMITS = "atLeastOnce has processed all records";
+    private static final String LEAST_CRASHES = "atLeastOnce crashes";
+    private static final String LEAST_IS_SLOW = "atLeastOnce crashes after a slow record";
+    private static final String MOST_READS = "atMostOnce reads a topic";
+    private static final String MOST_CRASHES = "atMostOnce crashes";
+
     public OffsetCommits() {
         super(named("kafka/offset-commits")
                 .on(Topics.ONE_BROKER)
@@ -31,7 +38,37 @@ public final class OffsetCommits extends Exercise {
                                     .mapToObj(offset -> "order-" + offset)
                                     .toList());
                 })
-                .trial(2, CrashScenario::run));
+                .trial(2, OffsetCommits::trial));
+    }
+
+    private static void trial(Trial trial) throws Exception {
+        trial.search(
+                Search.when(LEAST_READS, run -> least(run).process()),
+                Search.when(LEAST_COMMITS, run -> least(run).process().expectNextOffsetCommitted())
+                        .startedEarly(),
+                Search.when(LEAST_CRASHES, run -> least(run).crashAnywhere().expectNoneLost())
+                        .budget(12),
+                Search.when(
+                                LEAST_IS_SLOW,
+                                run -> least(run).crashAfterASlowRecord().expectNoneLost())
+                        .startedEarly(),
+                Search.when(
+                                MOST_READS,
+                                run -> most(run)
+                                        .process()
+                                        .expectNextOffsetCommitted()
+                                        .expectNoneRepeated())
+                        .startedEarly(),
+                Search.when(MOST_CRASHES, run -> most(run).crashAnywhere().expectNoneRepeated())
+                        .budget(12));
+    }
+
+    private static Orders least(Case run) throws Exception {
+        return new Orders(run, "atLeastOnce");
+    }
+
+    private static Orders most(Case run) throws Exception {
+        return new Orders(run, "atMostOnce");
     }
 
     @Override
@@ -45,54 +82,26 @@ public final class OffsetCommits extends Exercise {
                         Checks.callable(
                                 "void atLeastOnce(String topic, String group) and "
                                         + "void atMostOnce(String topic, String group)",
-                                Checks.completes(CrashScenario.LEAST_READS))),
+                                Checks.completes(LEAST_READS))),
                 check(
                                 committed,
                                 "atLeastOnce commits the offset of the next record to read",
-                                Checks.completes(CrashScenario.LEAST_COMMITS))
+                                Checks.completes(LEAST_COMMITS))
                         .after(processed),
                 check(
                                 "at-least-once-loses-nothing",
                                 "atLeastOnce loses no record in a crash",
-                                OffsetCommits::nothingIsLost)
+                                Checks.completes(LEAST_CRASHES, LEAST_IS_SLOW))
                         .after(committed),
                 check(
                                 "at-most-once-repeats-nothing",
                                 "atMostOnce processes no record twice, even after a crash",
-                                OffsetCommits::nothingIsRepeated)
+                                Checks.completes(MOST_READS, MOST_CRASHES))
                         .after(committed));
     }
 
-    private static Verdict nothingIsLost(Evidence evidence) {
-        Evidence phase = evidence.phase(CrashScenario.LEAST_CRASHES);
-        String interrupted = phase.get(CrashScenario.INTERRUPTED);
-        String committed = phase.get(CrashScenario.COMMITTED);
-        List<String> finished = new ArrayList<>(WorkerGroup.processed(phase));
-        // Its first report is the call that the crash interrupted.
-        finished.remove(interrupted);
-        List<String> lost = new ArrayList<>(phase.get(CrashScenario.BATCH));
-        lost.removeAll(finished);
-        return lost.isEmpty()
-                ? pass("killed while processing {0}; the next consumer continued at offset {1}", interrupted, committed)
-                : phase.expected(
-                                "after a crash while processing {0}, the next consumer processes it again", interrupted)
-                        .at(CrashScenario.COMMITTED)
-                        .actual("the committed offset was {0}, and these records were lost: {1}", committed, lost);
-    }
-
-    private static Verdict nothingIsRepeated(Evidence evidence) {
-        List<String> values = new ArrayList<>(WorkerGroup.processed(evidence.phase(CrashScenario.MOST_READS)));
-        Evidence phase = evidence.phase(CrashScenario.MOST_CRASHES);
-        values.addAll(WorkerGroup.processed(phase));
-        String interrupted = phase.get(CrashScenario.INTERRUPTED);
-        String committed = phase.get(CrashScenario.COMMITTED);
-        List<String> repeated = WorkerGroup.repeated(values);
-        return repeated.isEmpty()
-                ? pass("killed while processing {0}; the next consumer continued at offset {1}", interrupted, committed)
-                : phase.expected("after a crash while processing {0}, no record is processed twice", interrupted)
-                        .at(CrashScenario.COMMITTED)
-                        .actual(
-                                "the committed offset was {0}, and these records were repeated: {1}",
-                                committed, repeated);
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.missedevents;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -14,23 +15,22 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
-import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
-import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Model;
-import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
-import quorumbook.labs.kit.Worker;
 import quorumbook.labs.workload.WatchQueue;
 
 /** What a watch reports of changes during a disconnection, and a mirror that is right without relying on that. */
 public final class MissedEvents extends Exercise {
+    static final String NO_POLLING = "mirror-does-not-poll";
+
     private static final Question<Long> SET_TWICE = new Question<>(
             "set-twice",
             "A watched value is set twice during a disconnection. How many events arrive?",
@@ -48,10 +48,8 @@ public final class MissedEvents extends Exercise {
 
     private static final String EXPERIMENT = "the lab's client is disconnected";
     private static final String CONNECTED = "children change";
-    private static final String VANISHED = "a child is deleted between two reads";
-    private static final String DISCONNECTED = "children change during a disconnection";
-    private static final String LOST_READ = "a read is lost";
-    private static final String EXPIRED = "children change while the session expires";
+    private static final String DISCONNECTED = "the connection is lost";
+    private static final String EXPIRED = "the session expires";
     private static final String IDLE = "nothing changes";
 
     public MissedEvents() {
@@ -59,10 +57,24 @@ public final class MissedEvents extends Exercise {
                 .given(draw -> draw.word("stock", "/stock-").word("play", "/play-"))
                 .asks(SET_TWICE, CAME_AND_WENT, CHILD)
                 .znode("$stock/apples", "3")
-                .trial(1, trial -> {
-                    experiment(trial);
-                    mirror(trial, new Model(trial, trial.freshZnode("stock")), trial.worker("mirror"));
-                }));
+                .trial(1, MissedEvents::trial));
+    }
+
+    private static void trial(Trial trial) throws Exception {
+        experiment(trial);
+        trial.search(
+                Search.when(CONNECTED, run -> new Mirror(run).changesBetweenReads()),
+                Search.when(
+                                DISCONNECTED,
+                                run -> new Mirror(run).disconnectionWhileIdle(),
+                                run -> new Mirror(run).lostReads())
+                        .budget(18),
+                Search.when(
+                                EXPIRED,
+                                run -> new Mirror(run).expiryWhileIdle(),
+                                run -> new Mirror(run).expiryDuringReads())
+                        .budget(9),
+                Search.when(IDLE, run -> new Mirror(run).nothingChanges()).startedEarly());
     }
 
     private static void experiment(Trial trial) throws Exception {
@@ -102,54 +114,6 @@ public final class MissedEvents extends Exercise {
         }
     }
 
-    private static void mirror(Trial trial, Model stock, Worker mirror) throws Exception {
-        Trial.Action caughtUp = () -> mirror.awaitReport("mirror", stock.contents());
-        trial.phase(CONNECTED);
-        stock.putAll("apples", "pears");
-        mirror.start(Call.of("mirror", stock.root()));
-        caughtUp.run();
-        for (String name : List.of("plums", "apples", "apples", "plums")) {
-            stock.putAll(name);
-            caughtUp.run();
-        }
-        stock.remove("pears");
-        caughtUp.run();
-
-        trial.phase(VANISHED);
-        mirror.interleave(
-                RequestKind.GET_CHILDREN, stock.root(), () -> stock.putAll("figs"), () -> stock.remove("figs"));
-        stock.putAll("limes");
-        caughtUp.run();
-
-        trial.phase(DISCONNECTED);
-        mirror.cutOff(() -> {
-            stock.remove("plums");
-            stock.remove("limes");
-            stock.putAll("apples", "apples", "limes", "dates");
-        });
-        caughtUp.run();
-
-        trial.phase(LOST_READ);
-        Idle.await(mirror.link());
-        trial.during(new Fault.LostRequest(mirror.link(), RequestKind.READ, stock.root()), () -> {
-            stock.putAll("limes");
-            caughtUp.run();
-        });
-
-        trial.phase(EXPIRED);
-        mirror.cutOff(() -> {
-            mirror.expireSessions();
-            stock.remove("dates");
-            stock.putAll("apples");
-        });
-        caughtUp.run();
-        stock.putAll("limes");
-        caughtUp.run();
-
-        trial.phase(IDLE);
-        Polling.listen(trial, mirror);
-    }
-
     @Override
     public List<Check> checks() {
         String first = "mirror-follows-changes";
@@ -172,19 +136,24 @@ public final class MissedEvents extends Exercise {
                 check(
                         first,
                         "the mirror follows new, changed and deleted children",
-                        Checks.callable("mirror(String path)", Checks.completes(CONNECTED, VANISHED))),
+                        Checks.callable("mirror(String path)", Checks.completes(CONNECTED))),
                 check(
                                 "mirror-catches-up",
                                 "the mirror catches up after a lost connection",
-                                Checks.completes(DISCONNECTED, LOST_READ))
+                                Checks.completes(DISCONNECTED))
                         .after(first),
                 check("mirror-survives-expiry", "the mirror goes on in a new session", Checks.completes(EXPIRED))
                         .after(first),
                 check(
-                                "mirror-does-not-poll",
-                                "the mirror waits for watches and does not poll",
-                                e -> Polling.isAbsent(e.phase(IDLE)))
+                                NO_POLLING,
+                                "the mirror uses watches, and sends nothing in five idle seconds",
+                                Checks.completes(IDLE))
                         .after(first));
+    }
+
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 
     private static Verdict predicted(Evidence evidence, Question<Long> question, String why) {

@@ -1,0 +1,169 @@
+package quorumbook.labs.kafka.offsetcommits;
+
+import static quorumbook.labs.kit.WorkerGroup.PROCESSED;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.WorkerGroup;
+import quorumbook.labs.program.Report;
+
+/** The scenarios for one of the learner's two consumers, on a topic and a group of their own. */
+final class Orders {
+    /** Both differ from the round numbers after which a program might commit. */
+    private static final int FIRST_BATCH = 4;
+
+    private static final int RECORDS = 17;
+
+    /** Longer than the default of auto.commit.interval.ms. */
+    private static final Duration SLOW_RECORD = Duration.ofSeconds(6);
+
+    /** A commit that the program does not wait for is overtaken in this time. */
+    private static final Duration SLOW_COMMIT = Duration.ofMillis(1200);
+
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(12);
+
+    private final Case run;
+    private final String topic;
+    private final WorkerGroup group;
+    private final Worker first;
+    private final Call consume;
+
+    /** Each value ends with its offset. The last one is written after the crash. */
+    private final List<String> values;
+
+    private volatile boolean crashed;
+
+    Orders(Case run, String method) throws Exception {
+        this.run = run;
+        this.topic = Topics.fresh(run, "case", 1);
+        this.group = new WorkerGroup(run, topic);
+        this.first = group.member("consumer 1");
+        this.consume = Call.of(method, topic, group.id());
+        String stem = "order" + (10 + run.random().nextInt(90));
+        this.values = IntStream.rangeClosed(0, RECORDS)
+                .mapToObj(offset -> stem + "-" + offset)
+                .toList();
+    }
+
+    Orders process() throws Exception {
+        start();
+        append(FIRST_BATCH, RECORDS);
+        group.awaitProcessed(values.subList(0, RECORDS), () -> crashed);
+        run.stopDisturbing();
+        return this;
+    }
+
+    private void start() throws Exception {
+        append(0, FIRST_BATCH);
+        first.start(consume);
+        group.awaitProcessed(values.subList(0, FIRST_BATCH), () -> crashed);
+    }
+
+    Orders crashAnywhere() throws Exception {
+        run.disturb(
+                first,
+                Disturbance.changeAt(
+                                "consumer 1 is killed during this report",
+                                report -> crashWhileProcessing(report.details()))
+                        .duringReport(PROCESSED),
+                Disturbance.change(
+                                "the next commit is slow, and consumer 1 is killed before it arrives",
+                                () -> crashAfter(SLOW_COMMIT))
+                        .beforeRequest()
+                        // Whether an empty poll comes before the first record depends on the machine.
+                        .where(request -> request.is(RequestKind.OFFSET_COMMIT)
+                                && !request.details().endsWith("=0")));
+        return process().startSuccessor();
+    }
+
+    /** A timer, or another thread that polls on, gets the time to commit too much. */
+    Orders crashAfterASlowRecord() throws Exception {
+        Predicate<Report> isRecord = report -> report.what().equals(PROCESSED);
+        start();
+        first.holdAt(isRecord);
+        append(FIRST_BATCH, RECORDS);
+        awaitHold();
+        run.step("this report takes {0} s", () -> pause(SLOW_RECORD), SLOW_RECORD.toSeconds());
+        first.releaseUntil(isRecord);
+        awaitHold();
+        crashWhileProcessing(group.lastReport(first, PROCESSED).orElseThrow());
+        return startSuccessor();
+    }
+
+    private void awaitHold() throws InterruptedException {
+        group.await(
+                "the next record",
+                "being processed",
+                Worker.CALL_TIMEOUT,
+                () -> first.isHeld() ? "being processed" : "not reported");
+    }
+
+    private void crashWhileProcessing(String value) throws Exception {
+        group.forget(value);
+        // A commit that the program has sent without waiting arrives in this time.
+        crashAfter(Duration.ofMillis(100));
+    }
+
+    private void crashAfter(Duration delay) throws Exception {
+        pause(delay);
+        group.crash(first, member -> true);
+        crashed = true;
+    }
+
+    private void pause(Duration time) throws InterruptedException {
+        run.bench().patience().quiet(time, () -> false);
+    }
+
+    /** The new record shows when the successor has passed all that it is going to repeat. */
+    private Orders startSuccessor() throws Exception {
+        if (crashed) {
+            append(RECORDS, RECORDS + 1);
+            run.step(
+                    "consumer 2 starts; the committed offset is {0}",
+                    () -> group.member("consumer 2").start(consume), committed());
+            group.awaitProcessed(List.of(values.get(RECORDS)));
+        }
+        return this;
+    }
+
+    Orders expectNextOffsetCommitted() throws Exception {
+        group.await("the committed offset", Integer.toString(RECORDS), COMMIT_TIMEOUT, this::committed);
+        return this;
+    }
+
+    /** It waits, since a thread pool may finish the last record before the others. */
+    void expectNoneLost() throws Exception {
+        run.await(
+                Duration.ofSeconds(2),
+                () -> values.subList(0, RECORDS).stream()
+                        .filter(value -> !group.hasProcessed(List.of(value)))
+                        .toList(),
+                List::isEmpty,
+                "the next consumer processes all that the first one has not finished",
+                "these records were lost: {0}");
+    }
+
+    void expectNoneRepeated() {
+        List<String> repeated = WorkerGroup.repeated(WorkerGroup.processed(run.evidence()));
+        run.expect(repeated.isEmpty(), "no record is processed twice", "these records were repeated: {0}", repeated);
+    }
+
+    private void append(int from, int to) throws Exception {
+        Topics.append(run.bench(), topic, 1, values.subList(from, to));
+    }
+
+    private String committed() throws Exception {
+        OptionalLong offset = group.state().committed(new TopicPartition(topic, 0));
+        return offset.isPresent() ? Long.toString(offset.getAsLong()) : "none";
+    }
+}

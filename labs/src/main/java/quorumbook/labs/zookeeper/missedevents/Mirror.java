@@ -1,0 +1,112 @@
+package quorumbook.labs.zookeeper.missedevents;
+
+import static quorumbook.labs.kit.Disturbance.change;
+import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.expiry;
+import static quorumbook.labs.kit.Disturbance.lostRequest;
+
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Model;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+
+/** The scenarios for the learner's {@code mirror}. After each change its last report must match the tree. */
+final class Mirror {
+    private final Case run;
+    private final Model stock;
+    private final Worker worker;
+
+    Mirror(Case run) throws Exception {
+        this.run = run;
+        this.stock = new Model(run, run.freshZnode("stock"));
+        this.worker = run.worker("mirror");
+        stock.putAll("apples", "pears");
+    }
+
+    void changesBetweenReads() throws Exception {
+        follow(
+                change("another client creates figs", () -> stock.putAll("figs")),
+                change("another client sets apples", () -> stock.putAll("apples")),
+                change("another client deletes apples", () -> stock.remove("apples")),
+                change("another client deletes pears", () -> stock.remove("pears")),
+                change("another client deletes apples and creates it again", () -> recreate("apples")));
+    }
+
+    void lostReads() throws Exception {
+        follow(
+                lostRequest().repeated(3),
+                disconnection("this reply is lost, and children change before the client reconnects", this::changeAll));
+    }
+
+    void disconnectionWhileIdle() throws Exception {
+        start();
+        then(() -> worker.cutOff(this::changeAll));
+        expectEveryWatch();
+    }
+
+    void expiryDuringReads() throws Exception {
+        follow(expiry(worker), lostRequest().onlyInRecovery());
+    }
+
+    /** Twice, since a new session needs the same handling as the first. */
+    void expiryWhileIdle() throws Exception {
+        start();
+        for (int session = 0; session < 2; session++) {
+            then(() -> worker.cutOff(() -> {
+                worker.expireSessions();
+                changeAll();
+            }));
+        }
+        expectEveryWatch();
+    }
+
+    void nothingChanges() throws Exception {
+        start();
+        then(() -> stock.putAll("apples"));
+        Polling.expectNone(run, worker);
+        expectEveryWatch();
+    }
+
+    private void follow(Disturbance... disturbances) throws Exception {
+        run.disturb(worker, disturbances);
+        start();
+        then(() -> stock.putAll("plums"));
+        then(() -> stock.putAll("apples"));
+        then(() -> stock.remove("plums"));
+        then(run::stopDisturbing);
+        expectEveryWatch();
+    }
+
+    /** A watch that the program has lost shows only when its znode changes. */
+    private void expectEveryWatch() throws Exception {
+        for (String name : stock.contents().keySet()) {
+            then(() -> stock.putAll(name));
+        }
+        then(() -> stock.putAll("limes"));
+        then(stock::clear);
+    }
+
+    private void start() throws Exception {
+        then(() -> worker.start(Call.of("mirror", stock.root())));
+        run.charge(MissedEvents.NO_POLLING, () -> Polling.expectWatch(run, worker));
+    }
+
+    private void then(Trial.Action action) throws Exception {
+        action.run();
+        run.converge(worker, "mirror", stock::contents);
+    }
+
+    private void changeAll() throws Exception {
+        stock.remove("pears");
+        stock.putAll("dates");
+        recreate("apples");
+    }
+
+    private void recreate(String name) throws Exception {
+        stock.remove(name);
+        stock.putAll(name);
+    }
+}

@@ -1,0 +1,25 @@
+package quorumbook.labs.zookeeper.missedevents;
+
+import java.util.Map;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Polling;
+
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+final class Revision1 {
+    private Revision1() {}
+
+    static Map<String, Judge> judges() {
+        return Map.of(
+                "mirror-follows-changes",
+                Checks.callable(
+                        "mirror(String path)",
+                        Checks.completes("children change", "a child is deleted between two reads")),
+                "mirror-catches-up",
+                Checks.completes("children change during a disconnection", "a read is lost"),
+                "mirror-survives-expiry",
+                Checks.completes("children change while the session expires"),
+                "mirror-does-not-poll",
+                evidence -> Polling.isAbsent(evidence.phase("nothing changes")));
+    }
+}
