@@ -1,2 +1,2 @@
-@param quorumbook.repl.web.Age age
+@param quorumbook.repl.workbook.web.Age age
 <small class="age ${age.stale() ? "stale" : ""}">${age.text()}</small>

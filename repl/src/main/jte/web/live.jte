@@ -1,5 +1,5 @@
-@import quorumbook.repl.web.CheckView
-@param quorumbook.repl.web.PageView page
+@import quorumbook.repl.workbook.web.CheckView
+@param quorumbook.repl.workbook.web.PageView page
 <header id="heading" data-attempt="${page.attempt()}" data-frames="${page.frames()}">
     <h1>${page.title()}</h1>
     <code>${page.lessonId()}</code>

@@ -1,4 +1,4 @@
-@param quorumbook.repl.web.PageView page
+@param quorumbook.repl.workbook.web.PageView page
 <!doctype html>
 <html lang="en">
 <head>

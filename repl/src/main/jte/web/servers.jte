@@ -1,5 +1,5 @@
-@import quorumbook.repl.web.ServerCard
-@import quorumbook.repl.web.ServerRow
+@import quorumbook.repl.workbook.web.ServerCard
+@import quorumbook.repl.workbook.web.ServerRow
 @param ServerRow row
 <section id="servers-${row.name()}" class="panel servers" aria-label="${row.name()} servers" style="--count: ${row.cards().size()}">
     <div class="title"><h2>${row.name()}</h2><span>${row.summary()}</span>@template.web.age(row.age())</div>

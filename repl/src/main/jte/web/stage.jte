@@ -1,5 +1,5 @@
-@import quorumbook.repl.web.ServerRow
-@import quorumbook.repl.web.StageView
+@import quorumbook.repl.workbook.web.ServerRow
+@import quorumbook.repl.workbook.web.StageView
 @param StageView stage
 <main id="stage" data-shown="${stage.frame()}" data-time="${stage.time()}">
     <div id="systems">

@@ -1,4 +1,4 @@
-@import quorumbook.repl.web.TopicsView
+@import quorumbook.repl.workbook.web.TopicsView
 @param TopicsView topics
 <section id="topics" class="panel" aria-label="Partitions">
     <div class="title"><h2>Partitions</h2>@template.web.age(topics.age())</div>

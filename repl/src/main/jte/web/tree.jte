@@ -1,4 +1,4 @@
-@import quorumbook.repl.web.TreeView
+@import quorumbook.repl.workbook.web.TreeView
 @param TreeView tree
 <section id="tree" class="panel" aria-label="Znodes">
     <div class="title"><h2>Znodes</h2>@template.web.age(tree.age())</div>

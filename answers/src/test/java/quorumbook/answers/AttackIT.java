@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.command.Verdicts;
+import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.prove.Answer;
+import quorumbook.repl.workbook.command.Verdicts;
 
 /**
  * Hostile submissions against the real sandbox. Each is contained, named, and judged as what it is, no answer; and the next

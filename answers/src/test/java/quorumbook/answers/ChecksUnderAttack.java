@@ -14,8 +14,8 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.answers.attack.Attack;
 import quorumbook.answers.attack.Sample;
 import quorumbook.labs.Lab;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.ProofResult;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.ProofResult;
 
 /**
  * Mutation test of the checks: forces each clause to true and to false, and requires that some recording is then judged

@@ -12,14 +12,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.command.Dialogue;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Conversation.Turn;
-import quorumbook.repl.desk.Desk;
-import quorumbook.repl.desk.Languages;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.command.Dialogue;
 
 /** Lessons without an exercise have no answers, so no proof runs what they show. */
 @Tag("smoke")

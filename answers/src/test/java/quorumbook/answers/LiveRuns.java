@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import quorumbook.labs.cluster.RuntimeChoice;
-import quorumbook.repl.desk.LearnerArchive;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
-import quorumbook.repl.desk.ToolsArchive;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.LiveProof;
+import quorumbook.repl.grading.prove.ProofResult;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.LiveProof;
-import quorumbook.repl.prove.ProofResult;
+import quorumbook.repl.workbook.LearnerArchive;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.ToolsArchive;
 
 /** Runs answers for a test, as {@code ./quorumbook prove} does. {@code -Dbenches=N} sets the number of jobs. */
 final class LiveRuns {

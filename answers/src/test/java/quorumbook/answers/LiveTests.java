@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import quorumbook.answers.LiveTest.Kind;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.Recordings;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Recordings;
 
 /** Finds everything that runs on real servers and that {@code mvn verify} leaves out, with its estimated time. */
 final class LiveTests {

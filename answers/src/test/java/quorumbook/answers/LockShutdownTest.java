@@ -11,8 +11,8 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.Recordings;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Recordings;
 
 /** Whether a copy still reports something while it is shut down is a race, so no recording has to show it. */
 class LockShutdownTest {

@@ -29,6 +29,8 @@ import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.report.Stored;
@@ -45,8 +47,6 @@ import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.Recordings;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -16,18 +16,18 @@ import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.Recordings;
-import quorumbook.repl.terminal.look.Look;
-import quorumbook.repl.terminal.look.PageWriter;
-import quorumbook.repl.timeline.Break;
-import quorumbook.repl.timeline.HtmlTimeline;
-import quorumbook.repl.timeline.Moment;
-import quorumbook.repl.timeline.SummaryPage;
-import quorumbook.repl.timeline.Timeline;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.HtmlTimeline;
+import quorumbook.repl.page.timeline.Moment;
+import quorumbook.repl.page.timeline.SummaryPage;
+import quorumbook.repl.page.timeline.Timeline;
 
 /** What {@code /timeline} shows for every recorded run of every exercise. */
 class RecordedTimelinesTest {

@@ -117,12 +117,12 @@ enum Rule {
     ONLY_ITS_SUB_COMMAND_USES_THE_BENCHMARKS(
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("quorumbook.repl.bench..")
+                    .resideOutsideOfPackage("quorumbook.repl.cli.bench..")
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.cli.BenchCli")
                     .should()
                     .dependOnClassesThat()
-                    .resideInAPackage("quorumbook.repl.bench.."),
+                    .resideInAPackage("quorumbook.repl.cli.bench.."),
             "quorumbook.broken.bench"),
 
     PACKAGES_KNOW_EACH_OTHER_ONE_WAY(
@@ -134,7 +134,7 @@ enum Rule {
                     // the agent is the engine's other half, in the learner's JVM
                     // the bench compares the engine with JShell's own
                     .resideOutsideOfPackages(
-                            "quorumbook.repl.engine..", "quorumbook.agent..", "quorumbook.repl.bench..")
+                            "quorumbook.repl.engine", "quorumbook.agent..", "quorumbook.repl.cli.bench..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("jdk.jshell.."),
@@ -143,7 +143,7 @@ enum Rule {
     ONLY_THE_TERMINAL_KNOWS_JLINE(
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("quorumbook.repl.terminal..")
+                    .resideOutsideOfPackage("quorumbook.repl.cli.terminal..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("org.jline.."),
@@ -162,14 +162,14 @@ enum Rule {
             noClasses()
                     .that()
                     .resideOutsideOfPackages(
-                            "quorumbook.repl.terminal..",
+                            "quorumbook.repl.cli.terminal..",
                             // in the learner's JVM they are what the learner's code prints to
                             "quorumbook.agent..",
                             // in a server's JVM standard input ends when the workbook does
                             "quorumbook.labs.cluster.process.guard..")
                     // keeps what ZooKeeper's shell prints to them out of the terminal
                     .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.tools.StrayPrints")
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.engine.tools.StrayPrints")
                     .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS),
             "quorumbook.broken.reach"),
 
@@ -178,13 +178,13 @@ enum Rule {
                     .that()
                     // servers, and the learner's JVM; and whole programs in a terminal, to be timed
                     .resideOutsideOfPackages(
-                            "quorumbook.labs.cluster.process..", "quorumbook.repl.jvm..", "quorumbook.repl.bench..")
+                            "quorumbook.labs.cluster.process..", "quorumbook.repl.engine.jvm..", "quorumbook.repl.cli.bench..")
                     // runs keytool, since the JDK has no API that signs a certificate
                     .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.tls.ServerIdentity")
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.net.tls.ServerIdentity")
                     // opens the live page in the user's browser
                     .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.web.BrowserLauncher")
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.workbook.web.BrowserLauncher")
                     .should()
                     .dependOnClassesThat()
                     .areAssignableTo(ProcessBuilder.class)

@@ -2,12 +2,12 @@ package quorumbook.answers;
 
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Languages;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
 
 /** The sandbox with everything that a submission needs, kept for all submissions. */
 record SandboxBench(Program program, Examiner examiner) implements AutoCloseable {

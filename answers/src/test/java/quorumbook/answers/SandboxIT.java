@@ -18,8 +18,8 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.prove.Answer;
 
 /**
  * What is right outside the sandbox is right in it, and what is wrong is wrong: of each exercise one answer of each kind. Where

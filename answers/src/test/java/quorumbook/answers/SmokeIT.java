@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.Expectation;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Expectation;
 
 /** A few answers on real servers, chosen to cover each shape of cluster and each way in which a trial works. */
 @Tag("smoke")

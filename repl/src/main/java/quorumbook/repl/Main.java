@@ -12,11 +12,11 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.Quorumbook;
-import quorumbook.repl.desk.Places;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
 
 /** Where the program begins: the prompt at once if nothing else is asked for, else the command line. */
 public final class Main {

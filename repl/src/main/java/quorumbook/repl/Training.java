@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
-import quorumbook.repl.desk.LearnerArchive;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.ToolsArchive;
-import quorumbook.repl.jvm.Trainee;
-import quorumbook.repl.terminal.MadeTerminal;
-import quorumbook.repl.terminal.NativeLibrary;
+import quorumbook.repl.cli.terminal.MadeTerminal;
+import quorumbook.repl.cli.terminal.NativeLibrary;
+import quorumbook.repl.engine.jvm.Trainee;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.workbook.LearnerArchive;
+import quorumbook.repl.workbook.ToolsArchive;
 
 /**
  * Makes what later starts are quick by, for the launcher: has a workbook sit at a terminal where nobody sits, with nothing of

@@ -14,23 +14,23 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.cli.Prompt;
-import quorumbook.repl.command.Dialogue;
-import quorumbook.repl.command.PlayMode;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Clusters;
-import quorumbook.repl.desk.Conversation.Turn;
-import quorumbook.repl.desk.Desk;
-import quorumbook.repl.desk.Journal;
-import quorumbook.repl.desk.Languages;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.terminal.InteractivePrompt;
+import quorumbook.repl.cli.terminal.InteractiveScreen;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.cli.terminal.ScriptedRun;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.InteractivePrompt;
-import quorumbook.repl.terminal.InteractiveScreen;
-import quorumbook.repl.terminal.PlainScreen;
-import quorumbook.repl.terminal.ScriptedRun;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Clusters;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.command.Dialogue;
+import quorumbook.repl.workbook.command.PlayMode;
 
 /** One sitting: at the prompt from the first screen to the last, or a script on standard input. */
 final class Workbook {

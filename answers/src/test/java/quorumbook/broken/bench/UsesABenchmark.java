@@ -1,5 +1,5 @@
 package quorumbook.broken.bench;
 
-import quorumbook.repl.bench.Comparison;
+import quorumbook.repl.cli.bench.Comparison;
 
 record UsesABenchmark(Comparison comparison) {}

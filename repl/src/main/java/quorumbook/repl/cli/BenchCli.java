@@ -9,12 +9,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import quorumbook.repl.bench.Comparison;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.bench.Comparison;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.terminal.PlainScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
 
 /** Measures how fast the workbook is, against how the same is done without it. */
 @Command(

@@ -14,14 +14,8 @@ import picocli.CommandLine.Spec;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
-import quorumbook.repl.command.Measurements;
-import quorumbook.repl.command.Submission;
-import quorumbook.repl.command.Verdicts;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.GraderLevel;
-import quorumbook.repl.desk.Languages;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Examiner;
@@ -29,7 +23,13 @@ import quorumbook.repl.input.SubmissionText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.command.Measurements;
+import quorumbook.repl.workbook.command.Submission;
+import quorumbook.repl.workbook.command.Verdicts;
 
 /** Runs a submission on a fresh cluster and judges what it leaves. */
 @Command(

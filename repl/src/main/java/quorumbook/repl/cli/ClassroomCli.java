@@ -15,11 +15,11 @@ import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.server.ClassroomServer;
+import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
 
 /** Runs the teacher's side of a class until the process is ended. */
 @Command(

@@ -14,12 +14,12 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.RuntimeChoice;
-import quorumbook.repl.desk.Places;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
-import quorumbook.repl.terminal.ProgressScreen;
 
 /** Looks at everything that labs need here, and says what to do about what is missing. */
 @Command(

@@ -5,9 +5,9 @@ import java.util.function.Supplier;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Program;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
 
 /** What judges here, for the results. */
 final class Engines {

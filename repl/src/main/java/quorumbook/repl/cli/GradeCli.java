@@ -19,10 +19,9 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.GradeJudging.Judged;
+import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
@@ -42,7 +41,8 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.ProgressScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
 
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
 @Command(

@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.coordinator.PendingJobs;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -19,7 +19,7 @@ import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.WorkList;
-import quorumbook.repl.terminal.ProgressScreen;
+import quorumbook.repl.workbook.Program;
 
 /**
  * The part of {@code grade} that gives each submission its receipt, on this machine or through a queue. Both return empty

@@ -3,6 +3,7 @@ package quorumbook.repl.cli;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.run.Course;
@@ -10,7 +11,6 @@ import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Summary;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.ProgressScreen;
 
 /** Shows how the grading goes: a line that changes where somebody watches, else a line now and then. Guarded by itself. */
 final class GradeProgress implements Grading.Watcher {

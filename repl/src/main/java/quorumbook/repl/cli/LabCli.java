@@ -10,14 +10,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Cluster;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Clusters;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Clusters;
+import quorumbook.repl.workbook.Program;
 
 /** Lists the labs, or runs the cluster of one for tools outside the workbook. */
 @Command(

@@ -11,7 +11,7 @@ import java.util.Optional;
 import javax.tools.ToolProvider;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
-import quorumbook.repl.desk.Places;
+import quorumbook.repl.file.Places;
 
 /** What doctor finds of the machine itself: the JDK, the memory, the folders, the terminal. */
 final class Machine {

@@ -9,10 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseTemplate;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
 
 /** Starts a teacher's own course. */
 @Command(

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterSpec;
-import quorumbook.repl.command.PlayOptions;
+import quorumbook.repl.workbook.command.PlayOptions;
 
 /** Opens the prompt in the playground. */
 @Command(

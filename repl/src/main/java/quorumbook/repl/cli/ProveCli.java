@@ -16,22 +16,22 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.grading.prove.LiveProof;
+import quorumbook.repl.grading.prove.MachineNames;
+import quorumbook.repl.grading.prove.ProofException;
+import quorumbook.repl.grading.prove.ProofOutput;
+import quorumbook.repl.grading.prove.ProofResult;
+import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.prove.Answer;
-import quorumbook.repl.prove.AnswerFolder;
-import quorumbook.repl.prove.LiveProof;
-import quorumbook.repl.prove.MachineNames;
-import quorumbook.repl.prove.ProofException;
-import quorumbook.repl.prove.ProofOutput;
-import quorumbook.repl.prove.ProofResult;
-import quorumbook.repl.prove.Recordings;
-import quorumbook.repl.terminal.ProgressScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
 
 /** Tells an exercise's author whether its right answers pass and its wrong answers are caught. */
 @Command(

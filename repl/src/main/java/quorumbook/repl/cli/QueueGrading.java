@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import quorumbook.labs.cluster.JvmShutdown;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.RunTopics;
@@ -16,7 +16,7 @@ import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.ProgressScreen;
+import quorumbook.repl.workbook.Program;
 
 /**
  * Runs the coordinator of {@code grade --queue}, and the embedded broker if that is the target.

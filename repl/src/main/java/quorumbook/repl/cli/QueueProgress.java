@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.queue.coordinator.CoordinatorListener;
 import quorumbook.repl.grading.queue.coordinator.WorkerTable;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Course;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.ProgressScreen;
 
 /** Shows how a distributed run goes: a block that is repainted where somebody watches, else some lines now and then. */
 final class QueueProgress implements CoordinatorListener {

@@ -16,11 +16,9 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.command.Verdicts;
+import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.run.Examiner;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Replay;
@@ -29,7 +27,9 @@ import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.command.Verdicts;
 
 /** Judges an attempt again that was graded before: for an appeal, or after a check was corrected. */
 @Command(

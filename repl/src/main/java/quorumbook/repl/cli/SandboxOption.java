@@ -9,10 +9,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Languages;
-import quorumbook.repl.desk.Program;
-import quorumbook.repl.desk.Station;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.AfterAnOutage;
 import quorumbook.repl.grading.run.Examiner;
@@ -22,6 +18,10 @@ import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.Station;
 
 /** {@code --sandbox} and {@code --trust}: in what a learner's code is locked. */
 final class SandboxOption {

@@ -11,9 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.Software;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.desk.Program;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.queue.QueueConnection;
@@ -28,7 +27,8 @@ import quorumbook.repl.net.HostName;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.terminal.PlainScreen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
 
 /** Judges the jobs of {@code grade --queue} until the process is ended. */
 @Command(

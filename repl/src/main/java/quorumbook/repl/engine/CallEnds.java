@@ -16,7 +16,7 @@ import quorumbook.agent.Thrown;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.Program.End;
-import quorumbook.repl.jvm.Ending;
+import quorumbook.repl.engine.jvm.Ending;
 
 /** Decodes how a worker's call ended. A problem of ours becomes a {@link ClusterException}, which makes the verdict unknown. */
 final class CallEnds {

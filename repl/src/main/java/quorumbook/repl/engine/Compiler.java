@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import quorumbook.repl.jvm.ProcessCell;
+import quorumbook.repl.engine.jvm.ProcessCell;
 
 /** A compiler in a JVM of its own, asked one thing at a time. It is ended when it takes too long over one. */
 final class Compiler implements AutoCloseable {

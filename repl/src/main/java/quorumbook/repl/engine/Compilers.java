@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import quorumbook.repl.jvm.Launch;
-import quorumbook.repl.jvm.ProcessCell;
+import quorumbook.repl.engine.jvm.Launch;
+import quorumbook.repl.engine.jvm.ProcessCell;
 
 /** Compilers in JVMs of their own, kept warm from one submission to the next; one that misbehaved is not kept. */
 public final class Compilers implements AutoCloseable {

@@ -23,8 +23,8 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Report;
-import quorumbook.repl.jvm.ChildJvm;
-import quorumbook.repl.jvm.JvmEnded;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.JvmEnded;
 
 /** One copy of the learner's program, from the moment when its JVM, forked ahead, is told what to be. */
 final class Copy implements Program {

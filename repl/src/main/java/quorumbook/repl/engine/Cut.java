@@ -2,7 +2,7 @@ package quorumbook.repl.engine;
 
 import java.util.Optional;
 import quorumbook.repl.engine.Result.Cause;
-import quorumbook.repl.jvm.Ending;
+import quorumbook.repl.engine.jvm.Ending;
 
 /** Says what cut a snippet off. */
 final class Cut {

@@ -16,9 +16,9 @@ import quorumbook.agent.InstanceCall;
 import quorumbook.agent.Message;
 import quorumbook.agent.Op;
 import quorumbook.agent.Text;
-import quorumbook.repl.jvm.ChildJvm;
-import quorumbook.repl.jvm.Ending;
-import quorumbook.repl.jvm.JvmEnded;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.Ending;
+import quorumbook.repl.engine.jvm.JvmEnded;
 
 /** A child JVM that runs instances of the learner's program, and routes their reports and results. */
 final class HostJvm {

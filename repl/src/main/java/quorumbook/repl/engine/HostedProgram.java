@@ -16,7 +16,7 @@ import quorumbook.agent.Reported;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
-import quorumbook.repl.jvm.Ending;
+import quorumbook.repl.engine.jvm.Ending;
 
 /** An instance of the learner's program in a {@link HostJvm}. */
 final class HostedProgram implements Program {

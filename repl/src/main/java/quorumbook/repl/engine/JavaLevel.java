@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import quorumbook.agent.Answer;
 import quorumbook.agent.Message;
+import quorumbook.repl.engine.jvm.Launch;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
-import quorumbook.repl.jvm.Launch;
 
 /** Finds the lines of a submission that this JDK compiles and an older release of Java does not. Runs none of them. */
 public final class JavaLevel {

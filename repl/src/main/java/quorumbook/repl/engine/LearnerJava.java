@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Preload.Preloaded;
-import quorumbook.repl.jvm.JvmEnded;
+import quorumbook.repl.engine.jvm.JvmEnded;
 
 /**
  * The learner's Java: evaluates what is typed, one caller at a time, and outlives whatever it does. Everything is safe from

@@ -14,11 +14,11 @@ import quorumbook.agent.Message;
 import quorumbook.agent.Op;
 import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
-import quorumbook.repl.jvm.ChildJvm;
-import quorumbook.repl.jvm.Ending;
-import quorumbook.repl.jvm.JvmEnded;
-import quorumbook.repl.jvm.Launch;
-import quorumbook.repl.jvm.Listener;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.Ending;
+import quorumbook.repl.engine.jvm.JvmEnded;
+import quorumbook.repl.engine.jvm.Launch;
+import quorumbook.repl.engine.jvm.Listener;
 
 /**
  * The JVM that the learner's code runs in, which is always there: a new one takes the place of one that ended and is told

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import quorumbook.repl.jvm.Rehearsal;
+import quorumbook.repl.engine.jvm.Rehearsal;
 
 /** Makes the class-data archive of the learner's JVM, by what a learner would have it do in the first minute. */
 public final class LearnerRehearsal {

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import quorumbook.agent.Answer;
 import quorumbook.agent.Message;
 import quorumbook.agent.Text;
-import quorumbook.repl.jvm.JvmEnded;
+import quorumbook.repl.engine.jvm.JvmEnded;
 
 /** Sends JShell's commands to the learner's JVM, as long as nobody has asked the evaluation to stop. */
 record LearnersErrands(LearnerJvm jvm, Supplier<Optional<Run>> current) implements Errands {

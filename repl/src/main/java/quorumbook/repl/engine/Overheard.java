@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import quorumbook.agent.InstanceResult;
 import quorumbook.agent.Reported;
-import quorumbook.repl.jvm.Ending;
-import quorumbook.repl.jvm.Listener;
+import quorumbook.repl.engine.jvm.Ending;
+import quorumbook.repl.engine.jvm.Listener;
 
 /** What a copy of a program says: its print's newest 64 KiB are kept, its reports passed on; nobody types for it. */
 final class Overheard implements Listener {

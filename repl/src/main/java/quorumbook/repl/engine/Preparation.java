@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.repl.engine.Preload.Preloaded;
-import quorumbook.repl.jvm.JvmEnded;
+import quorumbook.repl.engine.jvm.JvmEnded;
 
 /**
  * Puts into a shell what {@link Preload} lists, each when a source first needs it, and connects it to the cluster that is

@@ -1,7 +1,7 @@
 package quorumbook.repl.engine;
 
 import java.util.Optional;
-import quorumbook.repl.jvm.Ending;
+import quorumbook.repl.engine.jvm.Ending;
 
 /** One evaluation under way, as the evaluating thread, the one that interrupts and the clock see it. */
 final class Run {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import quorumbook.repl.jvm.Ground;
-import quorumbook.repl.jvm.Launch;
+import quorumbook.repl.engine.jvm.Ground;
+import quorumbook.repl.engine.jvm.Launch;
 
 /**
  * What the learner's JVM is made of.

@@ -2,8 +2,8 @@ package quorumbook.repl.engine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import quorumbook.repl.jvm.ChildJvm;
-import quorumbook.repl.jvm.Launch;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.Launch;
 
 /** A JVM that is forked and knows nothing yet. */
 record WarmJvm(ChildJvm jvm, Overheard overheard) {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.repl.jvm.Launch;
+import quorumbook.repl.engine.jvm.Launch;
 
 /** JVMs that are forked ahead, for copies of the learner's program: the fourth is there as fast as the first. */
 public final class WarmPool implements AutoCloseable {

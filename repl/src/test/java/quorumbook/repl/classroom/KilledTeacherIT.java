@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Invitation;
-import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.http.Secrets;
 
 @Tag("smoke")
 class KilledTeacherIT {

@@ -31,9 +31,9 @@ import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
-import quorumbook.repl.http.Secrets;
-import quorumbook.repl.tls.Pin;
-import quorumbook.repl.tls.PinnedTrust;
+import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.net.tls.Pin;
+import quorumbook.repl.net.tls.PinnedTrust;
 
 /** The teacher's servers over real TLS connections. */
 class LearnerEndpointTest {

@@ -18,8 +18,8 @@ import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.file.PrivateFiles;
-import quorumbook.repl.http.Secrets;
 import quorumbook.repl.net.ListenOptions;
+import quorumbook.repl.net.http.Secrets;
 
 /** The teacher's two servers in the test's JVM, on loopback. */
 public final class LocalClass implements AutoCloseable {

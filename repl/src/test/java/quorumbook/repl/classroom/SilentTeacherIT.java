@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.classroom.protocol.Invitation;
-import quorumbook.repl.terminal.WorkbookWindow;
-import quorumbook.repl.tls.Pin;
+import quorumbook.repl.cli.terminal.WorkbookWindow;
+import quorumbook.repl.net.tls.Pin;
 
 class SilentTeacherIT {
     @Test

@@ -23,8 +23,8 @@ import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
-import quorumbook.repl.http.Secrets;
-import quorumbook.repl.timeline.Browser;
+import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.page.timeline.Browser;
 
 /** The teacher's page in Chromium. It leaves screenshots in {@code target/screenshots}; docs/classroom.md shows one. */
 class TeacherPageIT {

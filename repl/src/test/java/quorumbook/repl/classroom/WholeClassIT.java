@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.repl.terminal.WorkbookWindow;
-import quorumbook.repl.timeline.Browser;
+import quorumbook.repl.cli.terminal.WorkbookWindow;
+import quorumbook.repl.page.timeline.Browser;
 
 /** The whole path with nothing simulated: the teacher's process, two workbooks with their servers, a browser, and grade. */
 class WholeClassIT {

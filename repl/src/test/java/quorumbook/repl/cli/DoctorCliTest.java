@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.RuntimeChoice;
-import quorumbook.repl.desk.Places;
-import quorumbook.repl.terminal.PlainScreen;
-import quorumbook.repl.terminal.look.Look;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.look.Look;
 
 class DoctorCliTest {
     @TempDir

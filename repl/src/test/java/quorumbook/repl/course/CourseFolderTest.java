@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Places;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.workbook.Book;
 
 class CourseFolderTest {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));

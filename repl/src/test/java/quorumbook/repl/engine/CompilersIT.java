@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
-import quorumbook.repl.jvm.Bounds;
-import quorumbook.repl.jvm.Ground;
-import quorumbook.repl.jvm.Launch;
-import quorumbook.repl.jvm.ProcessCell;
+import quorumbook.repl.engine.jvm.Bounds;
+import quorumbook.repl.engine.jvm.Ground;
+import quorumbook.repl.engine.jvm.Launch;
+import quorumbook.repl.engine.jvm.ProcessCell;
 
 /** What a stranger wrote is compiled in another JVM: as here when it is harmless, and without harm when it is not. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Reach;
-import quorumbook.repl.tools.LiveCluster;
+import quorumbook.repl.engine.tools.LiveCluster;
 
 /** What is preloaded, on real servers. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import quorumbook.labs.await.Eventually;
-import quorumbook.repl.jvm.ProcessGround;
+import quorumbook.repl.engine.jvm.ProcessGround;
 
 /** Snippets that behave: what they show is what jshell shows. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)

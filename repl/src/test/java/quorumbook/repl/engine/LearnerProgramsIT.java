@@ -27,7 +27,7 @@ import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
 import quorumbook.labs.program.SharedJvm;
-import quorumbook.repl.tools.LiveCluster;
+import quorumbook.repl.engine.tools.LiveCluster;
 
 /** Copies of the learner's program in JVMs of their own. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)

@@ -23,7 +23,7 @@ import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
-import quorumbook.repl.tls.PinnedTrust;
+import quorumbook.repl.net.tls.PinnedTrust;
 
 /**
  * One learner's requests to the teacher's process. A method that returns normally was acknowledged. It throws

@@ -12,7 +12,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
-import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;

@@ -21,10 +21,10 @@ import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
+import quorumbook.repl.net.tls.PinnedTrust;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.tls.PinnedTrust;
 
 /**
  * The thread that talks to one class, and repeats each request until it is acknowledged or refused. The methods that the prompt

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.tls.Pin;
+import quorumbook.repl.net.tls.Pin;
 
 /**
  * Where a class is, how to recognise it, and the permission to join it: {@code HOST[:PORT]/xxxx-xxxx-xxxx-xxxx-xxxx-xxxx}. The

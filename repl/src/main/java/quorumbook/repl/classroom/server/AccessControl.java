@@ -9,7 +9,7 @@ import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
-import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.http.Secrets;
 
 /** Checks the join code, learners' tokens and the rate limits, before any request body is read. */
 final class AccessControl {

@@ -19,11 +19,11 @@ import quorumbook.repl.classroom.room.Announcements;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Room;
-import quorumbook.repl.http.PageGuard;
-import quorumbook.repl.http.PageUpdates;
-import quorumbook.repl.http.WebServer;
 import quorumbook.repl.net.ListenOptions;
-import quorumbook.repl.tls.ServerIdentity;
+import quorumbook.repl.net.http.PageGuard;
+import quorumbook.repl.net.http.PageUpdates;
+import quorumbook.repl.net.http.WebServer;
+import quorumbook.repl.net.tls.ServerIdentity;
 
 /** A running class. The page has a server of its own, so nothing on the learners' port can lead to it. */
 public final class ClassroomServer implements Closeable {

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.Json;
-import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.http.Secrets;
 
 /**
  * The secrets and addresses of a class, which stay the same after a restart.

@@ -12,11 +12,11 @@ import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.classroom.view.Dashboard;
 import quorumbook.repl.classroom.view.PageModel;
 import quorumbook.repl.classroom.view.ViewOptions;
-import quorumbook.repl.http.Assets;
-import quorumbook.repl.http.PageGuard;
-import quorumbook.repl.http.PageUpdates;
-import quorumbook.repl.http.Templates;
-import quorumbook.repl.timeline.Timeline;
+import quorumbook.repl.net.http.Assets;
+import quorumbook.repl.net.http.PageGuard;
+import quorumbook.repl.net.http.PageUpdates;
+import quorumbook.repl.net.http.Templates;
+import quorumbook.repl.page.timeline.Timeline;
 
 /** The routes of the teacher's page. */
 record TeacherPage(

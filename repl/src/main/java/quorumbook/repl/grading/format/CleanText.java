@@ -1,7 +1,7 @@
 package quorumbook.repl.grading.format;
 
-import quorumbook.repl.terminal.look.Harmless;
-import quorumbook.repl.terminal.look.Look;
+import quorumbook.repl.page.look.Harmless;
+import quorumbook.repl.page.look.Look;
 
 /**
  * Makes what a learner wrote or printed fit for any file: no escape sequence, no control character, nothing that XML or

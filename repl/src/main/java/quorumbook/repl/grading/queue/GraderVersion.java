@@ -4,8 +4,8 @@ import java.util.Optional;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.desk.Book;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.workbook.Book;
 
 /**
  * What a worker and a coordinator must have in common to come to the same verdicts. Both parts fit into a topic's name.

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import quorumbook.repl.timeline.HtmlTimeline;
+import quorumbook.repl.page.timeline.HtmlTimeline;
 
 /** What every page is: one file, its style in it, no script and nothing fetched. */
 final class Document {

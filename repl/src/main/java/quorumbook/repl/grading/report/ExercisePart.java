@@ -13,10 +13,10 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.timeline.Break;
-import quorumbook.repl.timeline.ExampleText;
-import quorumbook.repl.timeline.HtmlTimeline;
-import quorumbook.repl.timeline.Timeline;
+import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.HtmlTimeline;
+import quorumbook.repl.page.timeline.Timeline;
 
 /** One exercise of one learner: the verdict, what stood in the way, each claim, the course of it, and what was printed. */
 final class ExercisePart {

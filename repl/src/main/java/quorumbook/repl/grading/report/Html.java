@@ -2,7 +2,7 @@ package quorumbook.repl.grading.report;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import quorumbook.repl.timeline.Markup;
+import quorumbook.repl.page.timeline.Markup;
 
 /** HTML as it is written: what is opened is closed, and a text can become nothing but text. Well-formed XML as well. */
 final class Html {

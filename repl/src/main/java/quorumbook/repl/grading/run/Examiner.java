@@ -29,15 +29,15 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.observe.ServerLog;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.command.Dialogue;
-import quorumbook.repl.desk.Book;
-import quorumbook.repl.desk.Clusters;
-import quorumbook.repl.desk.Desk;
-import quorumbook.repl.desk.Languages;
-import quorumbook.repl.desk.Program;
-import quorumbook.repl.desk.Station;
 import quorumbook.repl.page.BoundedScreen;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Clusters;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.Station;
+import quorumbook.repl.workbook.command.Dialogue;
 
 /** Runs submissions one after the other, each at a desk of its own, and judges what they leave behind. */
 public final class Examiner implements Examining {

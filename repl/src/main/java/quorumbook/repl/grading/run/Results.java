@@ -12,13 +12,13 @@ import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.desk.Book;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.workbook.Book;
 
 /** Writes down, as the one result that all formats are made from, what became of a submission. */
 public final class Results {

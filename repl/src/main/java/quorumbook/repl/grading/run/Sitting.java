@@ -11,9 +11,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import quorumbook.labs.Patience;
-import quorumbook.repl.desk.Conversation;
-import quorumbook.repl.desk.Conversation.Turn;
-import quorumbook.repl.desk.Typed;
+import quorumbook.repl.page.Conversation;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.Typed;
 
 /**
  * One submission being typed, so to say: its inputs one after the other, each within its time, all within theirs. On a machine

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.desk.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.Task;
+import quorumbook.repl.workbook.Book;
 
 /**
  * Verdicts kept in an output folder, each with what it rests on.

@@ -17,8 +17,8 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.Fixtures;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.net.tls.Pin;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.tls.Pin;
 
 class ClassroomLinkTest {
     @TempDir

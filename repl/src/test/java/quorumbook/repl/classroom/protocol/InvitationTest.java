@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import quorumbook.repl.tls.Pin;
+import quorumbook.repl.net.tls.Pin;
 
 class InvitationTest {
     private static final Pin PIN = new Pin("00421f3e5d7c9bbad9f8");

@@ -32,7 +32,7 @@ import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.JoinRequest;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.ProgressUpdate;
-import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.http.Secrets;
 
 class RoomTest {
     private final Fixtures.ManualClock clock = new Fixtures.ManualClock();

@@ -32,7 +32,7 @@ import quorumbook.repl.classroom.protocol.JoinRequest;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
-import quorumbook.repl.http.Secrets;
+import quorumbook.repl.net.http.Secrets;
 
 class DashboardTest {
     private static final String ELECTION = "zookeeper/first-start";

@@ -22,7 +22,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.repl.grading.run.GradeProcess;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.tls.ServerIdentity;
+import quorumbook.repl.net.tls.ServerIdentity;
 
 /** {@code grade --queue embedded} and its workers, as a teacher starts them. */
 class EmbeddedQueueIT {

@@ -15,7 +15,6 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.desk.Book;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.Examining;
@@ -26,6 +25,7 @@ import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
 import quorumbook.repl.grading.run.Tried;
+import quorumbook.repl.workbook.Book;
 
 /** Papers of {@code zookeeper/tree}, judged without servers: the text says what becomes of each. */
 public final class Samples {

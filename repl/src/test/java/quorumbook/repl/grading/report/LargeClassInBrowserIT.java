@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
-import quorumbook.repl.timeline.Browser;
-import quorumbook.repl.timeline.Story;
+import quorumbook.repl.page.timeline.Browser;
+import quorumbook.repl.page.timeline.Story;
 
 /** The pages of 300 learners and 42 exercises in a real browser. */
 class LargeClassInBrowserIT {

@@ -8,7 +8,7 @@ import quorumbook.labs.history.History;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.timeline.Story;
+import quorumbook.repl.page.timeline.Story;
 
 /** Forty learners and all exercises: right, wrong in ways with and without a name, unknown, not handed in, cut off, hostile. */
 final class MadeUpClass {

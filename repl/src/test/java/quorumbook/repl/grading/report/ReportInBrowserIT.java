@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.timeline.Browser;
+import quorumbook.repl.page.timeline.Browser;
 import tools.jackson.databind.JsonNode;
 
 /** The pages of a class of 40 in a real browser, from files. */

@@ -26,7 +26,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
-import quorumbook.repl.timeline.Story;
+import quorumbook.repl.page.timeline.Story;
 
 /** The pages as text; what a browser makes of them is seen in a browser. */
 class ReportPagesTest {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.http.Secrets;
-import quorumbook.repl.tls.ServerIdentity;
+import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.net.tls.ServerIdentity;
 
 /**
  * The embedded broker's certificate and the workers' password. They are kept between runs, so that a worker's file has to be

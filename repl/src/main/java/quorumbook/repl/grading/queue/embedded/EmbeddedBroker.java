@@ -20,13 +20,13 @@ import org.apache.kafka.common.resource.ResourceType;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.StandaloneBroker;
-import quorumbook.repl.desk.Program;
 import quorumbook.repl.grading.queue.QueueAdmin;
 import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
-import quorumbook.repl.http.Secrets;
 import quorumbook.repl.net.ListenOptions;
+import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.workbook.Program;
 
 /** A Kafka broker for one run of {@code grade}. Its data is deleted when it ends. */
 public final class EmbeddedBroker implements AutoCloseable {

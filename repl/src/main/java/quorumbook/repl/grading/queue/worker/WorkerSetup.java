@@ -2,10 +2,10 @@ package quorumbook.repl.grading.queue.worker;
 
 import java.time.Duration;
 import java.util.function.Function;
-import quorumbook.repl.desk.Book;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.workbook.Book;
 
 /**
  * What a worker judges with.

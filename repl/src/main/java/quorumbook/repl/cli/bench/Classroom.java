@@ -1,0 +1,128 @@
+package quorumbook.repl.cli.bench;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.workbook.Book;
+
+/** The teacher's process, as the launcher starts it, under the load of a large class on loopback. */
+final class Classroom implements Contest {
+    private static final int LEARNERS = 300;
+    private static final Figure UPDATE =
+            new Figure("classroom-update", "a check to the page, 99th percentile", Unit.SECONDS, new Goal.Below(1));
+    private static final Figure MESSAGE =
+            new Figure("classroom-message", "a message to the last learner", Unit.SECONDS, new Goal.Below(1));
+    private static final Figure MEMORY =
+            new Figure("classroom-memory", "the teacher's process, peak RSS", Unit.MEGABYTES, new Goal.Below(300));
+    private static final Pattern ADDRESSES = Pattern.compile("/join (\\S+) NAME.*?(http://\\S+)\\s", Pattern.DOTALL);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final Places places;
+    private final Book book;
+
+    Classroom(Places places, Book book) {
+        this.places = places;
+        this.book = book;
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return List.of(UPDATE, MESSAGE, MEMORY);
+    }
+
+    @Override
+    public String legend() {
+        return LEARNERS + " simulated learners with a full grid, over TLS on loopback. Each reports a check every "
+                + SimulatedClass.INTERVAL.toSeconds() + " s, " + SimulatedClass.ROUNDS
+                + " times. The time ends when the"
+                + " page's event stream has delivered the check; a browser then still has to draw it.";
+    }
+
+    @Override
+    public Optional<String> hindrance() {
+        return Memory.isCountedHere() && Files.isExecutable(launcher())
+                ? Optional.empty()
+                : Optional.of("needs Linux, and the launcher " + launcher());
+    }
+
+    private Path launcher() {
+        return places.home().resolve("quorumbook");
+    }
+
+    @Override
+    public void prepare(Set<String> wanted, Progress progress) {
+        // Each run has a new process, as a real class has.
+    }
+
+    @Override
+    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        Path folder = Files.createTempDirectory("quorumbook-bench");
+        try {
+            return measure(folder);
+        } finally {
+            delete(folder);
+        }
+    }
+
+    private Map<String, Double> measure(Path folder) throws Exception {
+        Path output = folder.resolve("output.txt");
+        ProcessBuilder builder = new ProcessBuilder(launcher().toString(), "classroom", "--port", "0")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("QUORUMBOOK_STATE", folder.resolve("state").toString());
+        builder.environment().put("QUORUMBOOK_TRAINING", "off");
+        Process teacher = builder.start();
+        // A signal ends this JVM without running finally blocks, and the teacher's process never ends by itself.
+        Thread onSignal = new Thread(teacher::destroyForcibly);
+        Runtime.getRuntime().addShutdownHook(onSignal);
+        try {
+            Eventually.holds(
+                    PATIENCE,
+                    () -> !teacher.isAlive()
+                            || ADDRESSES.matcher(Files.readString(output)).find());
+            Matcher addresses = ADDRESSES.matcher(Files.readString(output));
+            if (!addresses.find()) {
+                throw new IOException("the class did not start: " + Files.readString(output));
+            }
+            try (SimulatedClass learners = new SimulatedClass(
+                    Invitation.parse(addresses.group(1)), URI.create(addresses.group(2)), Curriculum.of(book))) {
+                learners.join(LEARNERS);
+                double update = Unit.SECONDS.of(learners.updateNanos());
+                double message = Unit.SECONDS.of(learners.messageNanos());
+                return Map.of(
+                        UPDATE.name(), update, MESSAGE.name(), message, MEMORY.name(), Memory.peakOf(teacher.pid()));
+            }
+        } finally {
+            teacher.destroyForcibly().waitFor();
+            Runtime.getRuntime().removeShutdownHook(onSignal);
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    @Override
+    public void close() {}
+}

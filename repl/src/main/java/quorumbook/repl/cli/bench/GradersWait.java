@@ -1,0 +1,118 @@
+package quorumbook.repl.cli.bench;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import quorumbook.labs.Lab;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.run.Stage;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
+
+/**
+ * How long a grader waits for servers, on average, where each submission spoils them. Each job starts two clusters when the night
+ * begins, whatever the size of the class, so its first two submissions are not counted.
+ */
+final class GradersWait implements Contest {
+    private static final int UNCOUNTED = 2;
+    private static final int OF_A_JOB = 8;
+    /** The jobs are those of such a class, of which only the beginning is graded. */
+    private static final int A_CLASS = 300;
+
+    private final Program program;
+    private final Book book;
+    private final LessonId lesson;
+    private final Figure usual;
+    /** The same jobs as the default. Kept because {@code --only} accepts its name. */
+    private final Figure busy;
+
+    private long seed;
+
+    GradersWait(Program program, Book book, Lab lab) {
+        this.program = program;
+        this.book = book;
+        this.lesson = LessonId.of(lab.id().toString());
+        this.usual = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
+        this.busy = new Figure(
+                "wait-busy-" + lesson.name(),
+                "a grader's wait with --jobs " + Jobs.here(),
+                Unit.SECONDS,
+                Optional.empty());
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return List.of(usual, busy);
+    }
+
+    @Override
+    public Optional<String> hindrance() {
+        return GradedClass.hindrance(book, lesson);
+    }
+
+    @Override
+    public void prepare(Set<String> wanted, Progress progress) {
+        progress.phase("making class-data archives where there are none, which takes a minute");
+        program.chosen().backend().warm(program.run());
+    }
+
+    @Override
+    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        double wait = meanWait(Jobs.usual(A_CLASS));
+        return Map.of(usual.name(), wait, busy.name(), wait);
+    }
+
+    /** In seconds, without the lab's own work. */
+    private double meanWait(Jobs jobs) throws Exception {
+        Queue<Spent> counted = new ConcurrentLinkedQueue<>();
+        List<Paper> papers = GradedClass.papers(book, lesson, OF_A_JOB * jobs.all(), () -> ++seed);
+        GradedClass.of(papers, jobs, program, book, own -> new Counting(own, counted));
+        Spent sum = counted.stream().reduce(Spent.nothing(), Spent::and);
+        return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / counted.size();
+    }
+
+    @Override
+    public void close() {
+        // Each class ends what it has begun.
+    }
+
+    /** Notes what the time of one job went into. */
+    private static final class Counting implements Examining {
+        private final Examining own;
+        private final Queue<Spent> counted;
+        private int judged;
+
+        Counting(Examining own, Queue<Spent> counted) {
+            this.own = own;
+            this.counted = counted;
+        }
+
+        @Override
+        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
+            Examined examined = own.examine(exercise, submission, seed);
+            if (++judged > UNCOUNTED) {
+                counted.add(examined.spent());
+            }
+            return examined;
+        }
+
+        @Override
+        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
+            return own.examineAfresh(exercise, submission, seed);
+        }
+
+        @Override
+        public void close() {
+            own.close();
+        }
+    }
+}

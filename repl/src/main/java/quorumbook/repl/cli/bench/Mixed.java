@@ -1,0 +1,97 @@
+package quorumbook.repl.cli.bench;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import quorumbook.labs.Lab;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
+
+/** A learner who hands in our answers to all exercises. */
+final class Mixed implements Contest {
+    private static final Figure WALL = new Figure(
+            "mixed-wall", "all exercises graded, side by side, from no servers", Unit.SECONDS, Optional.empty());
+    /** Each waits for processors that another one uses; what an exercise wastes by itself is seen when it is alone. */
+    private static final Figure ATTEMPTS =
+            new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS, Optional.empty());
+
+    private final Program program;
+    private final Book book;
+    private final List<Lab> labs = Catalogue.labs();
+    private Optional<GradedClass> latest = Optional.empty();
+    private long seed;
+
+    Mixed(Program program, Book book) {
+        this.program = program;
+        this.book = book;
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return List.of(WALL, ATTEMPTS);
+    }
+
+    @Override
+    public String legend() {
+        return latest.map(this::parts).orElse("");
+    }
+
+    private String parts(GradedClass graded) {
+        String attempts = graded.results().stream()
+                .sorted(Comparator.comparing(AttemptResult::exercise))
+                .map(Mixed::time)
+                .collect(Collectors.joining(", "));
+        return "The last run's attempts: " + attempts + ". Its parts: " + graded.spent() + ".";
+    }
+
+    private static String time(AttemptResult result) {
+        return LessonId.of(result.exercise()).name() + " "
+                + Unit.SECONDS.words(Unit.SECONDS.of(result.took().toNanos()));
+    }
+
+    @Override
+    public Optional<String> hindrance() {
+        return labs.stream().allMatch(lab -> book.answer(lesson(lab)).isPresent())
+                ? Optional.empty()
+                : Optional.of("our answers are not installed beside the workbook");
+    }
+
+    private static LessonId lesson(Lab lab) {
+        return LessonId.of(lab.id().toString());
+    }
+
+    @Override
+    public void prepare(Set<String> wanted, Progress progress) throws Exception {
+        progress.phase("making class-data archives where there are none, which takes a minute");
+        program.chosen().backend().warm(program.run());
+    }
+
+    @Override
+    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        seed++;
+        List<Paper> papers = labs.stream()
+                .map(lab -> Paper.of(
+                        "learner", lesson(lab), book.answer(lesson(lab)).orElseThrow(), seed))
+                .toList();
+        GradedClass graded = GradedClass.of(papers, Jobs.usual(papers.size()), program, book, UnaryOperator.identity());
+        latest = Optional.of(graded);
+        return Map.of(
+                ATTEMPTS.name(), ATTEMPTS.unit().of(graded.attempts().toNanos()),
+                WALL.name(), WALL.unit().of(graded.took().toNanos()));
+    }
+
+    @Override
+    public void close() {
+        // Each class ends what it has begun.
+    }
+}

@@ -1,0 +1,95 @@
+package quorumbook.repl.cli.bench;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.queue.embedded.EmbeddedBroker;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.net.ListenOptions;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
+
+/** What the grading queue costs, and how it scales. Jobs only wait, since one machine cannot judge sixteen at full speed. */
+final class QueueSpeed implements Contest {
+    private static final Figure OVERHEAD =
+            new Figure("queue-overhead", "the queue's time per job", Unit.MILLISECONDS, new Goal.Below(100));
+    private static final Figure SPEED_UP =
+            new Figure("queue-speed-up", "16 workers against 1, simulated", Unit.FACTOR, new Goal.AtLeast(14));
+    private static final LessonId EXERCISE = LessonId.of("zookeeper/tree");
+    private static final int INSTANT_JOBS = 300;
+    private static final int WORKERS = 16;
+    private static final int JOBS_PER_WORKER = 20;
+    private static final Duration JOB = Duration.ofSeconds(1);
+
+    private final Program program;
+    private final Book book;
+    private @Nullable EmbeddedBroker broker;
+    private @Nullable SimulatedWorkers workers;
+
+    QueueSpeed(Program program, Book book) {
+        this.program = program;
+        this.book = book;
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return List.of(OVERHEAD, SPEED_UP);
+    }
+
+    @Override
+    public String legend() {
+        return "Simulated: the workers are threads with their own Kafka clients, and a job only waits and returns a real result of %s. The broker is the embedded one, with TLS, and receipts are written. The time is from the start of the first job to the last receipt. Overhead: %d jobs that do not wait, on one worker. Speed-up: jobs per second, with %d jobs of %d s for each worker."
+                .formatted(EXERCISE, INSTANT_JOBS, JOBS_PER_WORKER, JOB.toSeconds());
+    }
+
+    @Override
+    public Optional<String> hindrance() {
+        return GradedClass.hindrance(book, EXERCISE);
+    }
+
+    @Override
+    public void prepare(Set<String> wanted, Progress progress) throws IOException, InterruptedException {
+        Examined sample;
+        try (Examiner examiner = Examiner.trusting(program, book, Jobs.asked(1, 1))) {
+            sample = examiner.examine(EXERCISE, book.answer(EXERCISE).orElseThrow(), 1);
+        }
+        EmbeddedBroker started = EmbeddedBroker.start(
+                program, new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.of(0), Optional.empty()));
+        broker = started;
+        workers = new SimulatedWorkers(started, book, EXERCISE, sample);
+    }
+
+    @Override
+    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        SimulatedWorkers simulated = Objects.requireNonNull(workers);
+        Map<String, Double> values = new HashMap<>();
+        if (wanted.contains(OVERHEAD.name())) {
+            values.put(
+                    OVERHEAD.name(),
+                    Unit.MILLISECONDS.of(simulated.nanos(1, INSTANT_JOBS, Duration.ZERO)) / INSTANT_JOBS);
+        }
+        if (wanted.contains(SPEED_UP.name())) {
+            double alone = simulated.nanos(1, JOBS_PER_WORKER, JOB);
+            values.put(SPEED_UP.name(), WORKERS * alone / simulated.nanos(WORKERS, WORKERS * JOBS_PER_WORKER, JOB));
+        }
+        return values;
+    }
+
+    @Override
+    public void close() {
+        if (broker != null) {
+            broker.close();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package quorumbook.repl.cli.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Verdict.Outcome;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.command.Dialogue;
+
+/** From saving a file that {@code /watch} follows to the verdict on it: our answer where it is installed, else nothing. */
+final class Saves implements Contest {
+    private static final double SOON = 2;
+    private static final int WARM_UPS = 2;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final Program program;
+    private final Book book;
+    private final LessonId lesson;
+    private final Figure figure;
+    private final CapturingScreen screen = new CapturingScreen();
+    private final Path file;
+    private Optional<Desk> desk = Optional.empty();
+    private Optional<Watching> watching = Optional.empty();
+    private int saved;
+
+    Saves(Program program, Book book, Lab lab) {
+        this.program = program;
+        this.book = book;
+        this.lesson = LessonId.of(lab.id().toString());
+        // Kafka's exercises are about behaviour, not state: their answers start tools and send records.
+        Optional<Goal> goal = lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(SOON)) : Optional.empty();
+        this.figure = new Figure("watch-" + lesson.name(), "a saved file to its verdict", Unit.SECONDS, goal);
+        this.file = program.run().folder().resolve("saved-" + lesson.name() + ".jsh");
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return List.of(figure);
+    }
+
+    @Override
+    public void prepare(Set<String> wanted, Progress progress) throws Exception {
+        Desk open = new Desk(book, screen, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
+        desk = Optional.of(open);
+        open.open(lesson);
+        progress.phase("starting " + open.lab().cluster().describe());
+        open.attempt();
+        Dialogue dialogue = new Dialogue(open);
+        watching = Optional.of(
+                new Watching(dialogue, CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file))));
+        progress.phase("saving it for the first time");
+        for (int run = 0; run < WARM_UPS; run++) {
+            ours(wanted);
+        }
+    }
+
+    @Override
+    public Map<String, Double> ours(Set<String> wanted) throws IOException, InterruptedException {
+        Optional<String> answer = book.answer(lesson);
+        awaitRest();
+        long begun = System.nanoTime();
+        Files.writeString(file, answer.orElse("") + "\n// saved " + ++saved + "\n");
+        awaitRest();
+        double seconds = figure.unit().of(System.nanoTime() - begun);
+        Outcome due = answer.isPresent() ? Outcome.PASS : Outcome.FAIL;
+        if (desk.flatMap(Desk::latestReport)
+                .filter(report -> report.outcome() == due)
+                .isEmpty()) {
+            throw new IllegalStateException("the saved file did not come to the verdict that is due");
+        }
+        return Map.of(figure.name(), seconds);
+    }
+
+    /** {@code /watch} names the file whenever it begins to wait: at first, and after each verdict. */
+    private void awaitRest() throws InterruptedException {
+        if (!Eventually.holds(PATIENCE, () -> timesWaited() > saved)) {
+            throw new IllegalStateException(
+                    "/watch was not ready for the next save within " + PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    private long timesWaited() {
+        return screen.phases().stream()
+                .filter(phase -> phase.contains(file.toString()))
+                .count();
+    }
+
+    @Override
+    public void close() {
+        watching.ifPresent(Watching::stop);
+        desk.ifPresent(Desk::close);
+    }
+
+    private record Watching(Dialogue dialogue, CompletableFuture<Turn> end) {
+        /** By Ctrl-C, again and again: the first one may still meet a check. */
+        void stop() {
+            try {
+                Eventually.holds(PATIENCE, () -> {
+                    dialogue.interrupt();
+                    return end.isDone();
+                });
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package quorumbook.repl.cli.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Folders;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.queue.CommandConfig;
+import quorumbook.repl.grading.queue.GraderVersion;
+import quorumbook.repl.grading.queue.Job;
+import quorumbook.repl.grading.queue.QueueConnection;
+import quorumbook.repl.grading.queue.RunTopics;
+import quorumbook.repl.grading.queue.coordinator.Coordinator;
+import quorumbook.repl.grading.queue.coordinator.CoordinatorListener;
+import quorumbook.repl.grading.queue.coordinator.PendingJobs;
+import quorumbook.repl.grading.queue.coordinator.WorkerTable;
+import quorumbook.repl.grading.queue.embedded.EmbeddedBroker;
+import quorumbook.repl.grading.queue.worker.QueueWorker;
+import quorumbook.repl.grading.queue.worker.WorkerListener;
+import quorumbook.repl.grading.queue.worker.WorkerSetup;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Course;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.workbook.Book;
+
+/**
+ * Grades a class through a real queue, with workers whose examiners only wait.
+ *
+ * @param sample what every examiner returns
+ */
+record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Examined sample) {
+    /** From the start of the first job to the last receipt. */
+    long nanos(int workers, int jobs, Duration each) throws IOException, InterruptedException, ExecutionException {
+        Stopwatch watch = new Stopwatch();
+        GraderVersion version = GraderVersion.of("bench", book);
+        Results results = new Results(
+                book, new Engine("bench", "", "", "", "processes", Engine.NO_SANDBOX, ""), Clock.systemUTC());
+        QueueConnection asWorker = new QueueConnection(
+                broker.address(), CommandConfig.read(broker.workerFile()).settings());
+        List<QueueWorker> started = IntStream.range(0, workers)
+                .mapToObj(number -> new QueueWorker(
+                        asWorker,
+                        new WorkerSetup(
+                                "worker-" + number,
+                                1,
+                                version,
+                                book,
+                                results,
+                                limit -> new Waiting(each, sample, watch)),
+                        watch))
+                .toList();
+        Path out = Files.createTempDirectory("quorumbook-bench");
+        try (Store store = Store.open(out)) {
+            StoreLedger ledger = new StoreLedger(
+                    store, book, Engine.NO_SANDBOX, Limits.usual().whole());
+            PendingJobs pending = new PendingJobs(
+                    GradedClass.papers(book, exercise, jobs, () -> 1), ledger, results, version, Clock.systemUTC());
+            Coordinator coordinator =
+                    new Coordinator(broker.connection(), pending, version, RunTopics.folderId("bench", out), watch);
+            grade(coordinator, started);
+            if (pending.results().stream()
+                            .filter(result -> result.trouble().isEmpty())
+                            .count()
+                    != jobs) {
+                throw new IOException("not all jobs were judged");
+            }
+            return watch.last - watch.first.get();
+        } finally {
+            Folders.delete(out);
+        }
+    }
+
+    private static void grade(Coordinator coordinator, List<QueueWorker> workers)
+            throws IOException, InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<Void>> running = workers.stream()
+                .map(worker -> threads.<Void>submit(() -> {
+                    try {
+                        worker.run();
+                    } finally {
+                        // A worker ends early only by a failure.
+                        coordinator.stop();
+                    }
+                    return null;
+                }))
+                .toList();
+        try {
+            coordinator.run();
+        } finally {
+            workers.forEach(QueueWorker::stop);
+            threads.shutdown();
+        }
+        for (Future<Void> worker : running) {
+            worker.get();
+        }
+    }
+
+    private record Waiting(Duration time, Examined sample, Stopwatch watch) implements Examining {
+        @Override
+        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
+            watch.first.compareAndSet(0, System.nanoTime());
+            Eventually.look(time, time, () -> false, Boolean::booleanValue);
+            return sample;
+        }
+
+        @Override
+        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
+            return examine(exercise, submission, seed);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static final class Stopwatch implements CoordinatorListener, WorkerListener {
+        private final AtomicLong first = new AtomicLong();
+        private long last;
+
+        @Override
+        public void recorded(AttemptResult result) {
+            last = System.nanoTime();
+        }
+
+        @Override
+        public void progress(Course course, List<WorkerTable.Row> workers) {}
+
+        @Override
+        public void joined(long jobs) {}
+
+        @Override
+        public void judged(Job job, AttemptResult result) {}
+
+        @Override
+        public void info(String sentence) {}
+
+        @Override
+        public void warn(String sentence) {}
+    }
+}

@@ -1,0 +1,46 @@
+package quorumbook.repl.engine.jvm;
+
+import java.io.IOException;
+import java.util.Optional;
+import quorumbook.labs.cell.Cell;
+import quorumbook.labs.cell.Limit;
+
+/** Starts JVMs as processes, whose code is trusted as the user is, and remembers if one did not start. */
+public final class ProcessGround implements Ground {
+    private volatile Optional<String> trouble = Optional.empty();
+
+    @Override
+    public Cell start(Launch launch) throws IOException {
+        try {
+            return ProcessCell.start(launch.command());
+        } catch (IOException e) {
+            failed("did not start: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    @Override
+    public Bounds bounds() {
+        return Bounds.NONE;
+    }
+
+    @Override
+    public boolean lets(long traffic) {
+        return true;
+    }
+
+    @Override
+    public void noted(Limit limit) {
+        // Nobody is judged by it.
+    }
+
+    @Override
+    public void failed(String words) {
+        trouble = trouble.or(() -> Optional.of(words));
+    }
+
+    /** Why a JVM did not start here, if one did not. */
+    public Optional<String> trouble() {
+        return trouble;
+    }
+}

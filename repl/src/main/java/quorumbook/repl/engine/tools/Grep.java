@@ -1,0 +1,135 @@
+package quorumbook.repl.engine.tools;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
+import quorumbook.repl.input.Pipeline;
+
+/** {@code grep [-c] [-i] [-v] [-w] [-E|-F] [-e] PATTERN}, with Java's regular expressions underneath. */
+final class Grep implements LineFilter {
+    /** In grep's basic syntax these are operators only after a backslash, which is the reverse of Java's rule. */
+    private static final Pattern REVERSED = Pattern.compile("\\\\([|+?(){}])|\\\\.|([|+?(){}])");
+
+    private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w)(\\w+):]");
+
+    /** A submission's pattern runs in the grader's JVM, and some patterns take exponential time. */
+    private static final long STEPS_PER_CHARACTER = 1000;
+
+    private final Pattern pattern;
+    private final CommandLine options;
+    private final Optional<Count> count;
+    private long stepsLeft = 10_000_000;
+
+    private Grep(Pattern pattern, CommandLine options) {
+        this.pattern = pattern;
+        this.options = options;
+        this.count = options.hasOption("c") ? Optional.of(new Count()) : Optional.empty();
+    }
+
+    static Grep of(List<String> arguments) {
+        Options known = new Options().addOption("e", true, "");
+        List.of("c", "i", "v", "w", "E", "F").forEach(flag -> known.addOption(flag, false, ""));
+        try {
+            CommandLine options = new DefaultParser().parse(known, arguments.toArray(String[]::new));
+            List<String> patterns = new ArrayList<>(options.getArgList());
+            if (patterns.size() != (options.hasOption("e") ? 0 : 1)) {
+                throw Pipeline.unsupported("grep takes one pattern and no file");
+            }
+            Optional.ofNullable(options.getOptionValues("e")).map(List::of).ifPresent(patterns::addAll);
+            String any = patterns.stream().map(each -> inJava(each, options)).collect(Collectors.joining("|"));
+            String whole = options.hasOption("w") ? "(?<!\\w)(?:" + any + ")(?!\\w)" : any;
+            return new Grep(Pattern.compile(whole, options.hasOption("i") ? Pattern.CASE_INSENSITIVE : 0), options);
+        } catch (ParseException e) {
+            throw Pipeline.unsupported("grep has only the options -c -e -i -v -w -E -F here");
+        } catch (PatternSyntaxException e) {
+            throw Pipeline.unsupported("grep cannot read its pattern (%s)".formatted(e.getDescription()));
+        }
+    }
+
+    private static String inJava(String pattern, CommandLine options) {
+        if (options.hasOption("F")) {
+            return Pattern.quote(pattern);
+        }
+        String extended = options.hasOption("E")
+                ? pattern
+                : REVERSED.matcher(pattern).replaceAll(found -> Matcher.quoteReplacement(reversed(found)));
+        return POSIX_CLASS
+                .matcher(extended)
+                .replaceAll(name -> "\\\\p{" + name.group(1).toUpperCase(Locale.ROOT) + name.group(2) + "}");
+    }
+
+    private static String reversed(MatchResult found) {
+        if (found.group(1) != null) {
+            return found.group(1);
+        }
+        return found.group(2) == null ? found.group() : "\\" + found.group();
+    }
+
+    @Override
+    public void accept(String line, Consumer<String> next) {
+        stepsLeft += STEPS_PER_CHARACTER * line.length();
+        if (matches(line) != options.hasOption("v")) {
+            count.ifPresentOrElse(counter -> counter.accept(line, next), () -> next.accept(line));
+        }
+    }
+
+    private boolean matches(String line) {
+        try {
+            return pattern.matcher(new Metered(line)).find();
+        } catch (StackOverflowError e) {
+            throw tooExpensive();
+        }
+    }
+
+    @Override
+    public void end(Consumer<String> next) {
+        count.ifPresent(counter -> counter.end(next));
+    }
+
+    private static IllegalArgumentException tooExpensive() {
+        return new IllegalArgumentException("grep has given up: its pattern takes too long. Use a simpler one.");
+    }
+
+    /** Counts each character that the matcher reads. */
+    private final class Metered implements CharSequence {
+        private final String line;
+
+        Metered(String line) {
+            this.line = line;
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (--stepsLeft < 0) {
+                throw tooExpensive();
+            }
+            return line.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return line.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return line.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return line;
+        }
+    }
+}

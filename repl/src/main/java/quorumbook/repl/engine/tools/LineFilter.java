@@ -1,0 +1,113 @@
+package quorumbook.repl.engine.tools;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.repl.input.Pipeline;
+
+/** A program after a {@code |}: it takes a tool's output line by line, as the output arrives. */
+interface LineFilter {
+    Pattern COUNT = Pattern.compile("(?:-n ?|-|--lines=)(\\d{1,9})");
+
+    void accept(String line, Consumer<String> next);
+
+    /** The tool has ended. */
+    default void end(Consumer<String> next) {}
+
+    /** Whether it needs no more lines. */
+    default boolean isSatisfied() {
+        return false;
+    }
+
+    /** @throws IllegalArgumentException if there is no such filter or option here */
+    static LineFilter of(List<String> words) {
+        String arguments = String.join(" ", words.subList(1, words.size()));
+        return switch (words.get(0)) {
+            case "grep" -> Grep.of(words.subList(1, words.size()));
+            case "head" -> new Head(count(words, arguments));
+            case "tail" -> new Tail(count(words, arguments));
+            case "wc" -> {
+                if (!arguments.equals("-l")) {
+                    throw unsupported(words);
+                }
+                yield new Count();
+            }
+            default -> throw unsupported(words);
+        };
+    }
+
+    private static int count(List<String> words, String arguments) {
+        Matcher count = COUNT.matcher(arguments.isEmpty() ? "-10" : arguments);
+        if (!count.matches()) {
+            throw unsupported(words);
+        }
+        return Integer.parseInt(count.group(1));
+    }
+
+    private static IllegalArgumentException unsupported(List<String> words) {
+        return Pipeline.unsupported("There is no filter '%s' here".formatted(String.join(" ", words)));
+    }
+
+    /** {@code head -n N}. */
+    final class Head implements LineFilter {
+        private int left;
+
+        private Head(int lines) {
+            left = lines;
+        }
+
+        @Override
+        public void accept(String line, Consumer<String> next) {
+            if (left > 0) {
+                left--;
+                next.accept(line);
+            }
+        }
+
+        @Override
+        public boolean isSatisfied() {
+            return left == 0;
+        }
+    }
+
+    /** {@code tail -n N}. */
+    final class Tail implements LineFilter {
+        private final Deque<String> last = new ArrayDeque<>();
+        private final int lines;
+
+        private Tail(int lines) {
+            this.lines = lines;
+        }
+
+        @Override
+        public void accept(String line, Consumer<String> next) {
+            last.add(line);
+            if (last.size() > lines) {
+                last.remove();
+            }
+        }
+
+        @Override
+        public void end(Consumer<String> next) {
+            last.forEach(next);
+        }
+    }
+
+    /** {@code wc -l}. */
+    final class Count implements LineFilter {
+        private long lines;
+
+        @Override
+        public void accept(String line, Consumer<String> next) {
+            lines++;
+        }
+
+        @Override
+        public void end(Consumer<String> next) {
+            next.accept(Long.toString(lines));
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package quorumbook.repl.engine.tools;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.input.Pipeline;
+
+/** The tools' output. While a pipeline runs, their standard output goes through its filters and into its file. */
+public final class Pipes implements Output {
+    private final Output screen;
+    private final ToolFiles files;
+    private volatile Optional<Flow> flow = Optional.empty();
+
+    /** Runs a tool to its end, and returns its exit status. */
+    @FunctionalInterface
+    public interface Tool {
+        int run() throws InterruptedException;
+    }
+
+    public Pipes(Output screen, ToolFiles files) {
+        this.screen = screen;
+        this.files = files;
+    }
+
+    /**
+     * The lines that the pipeline gives its tool, if it gives any.
+     *
+     * @throws IllegalArgumentException if its file cannot be read
+     */
+    public Optional<List<String>> input(Pipeline pipeline) {
+        return pipeline.input()
+                .or(() -> pipeline.inputFile().map(name -> {
+                    try {
+                        return files.read(name).lines().toList();
+                    } catch (IOException e) {
+                        throw new IllegalArgumentException(
+                                "Cannot read %s (%s), so nothing was run.".formatted(name, why(e)), e);
+                    }
+                }));
+    }
+
+    /**
+     * @param whenSatisfied is run once if {@code head} has all its lines
+     * @throws IllegalArgumentException if a filter is unknown or fails, or the file cannot be written
+     */
+    public int run(Pipeline pipeline, Tool tool, Runnable whenSatisfied) throws InterruptedException {
+        List<LineFilter> filters =
+                pipeline.filters().stream().map(LineFilter::of).toList();
+        if (pipeline.outputFile().isEmpty()) {
+            return filters.isEmpty() ? tool.run() : run(new Flow(filters, screen::out, whenSatisfied), tool);
+        }
+        String name = pipeline.outputFile().get().name();
+        try (Writer file = name.equals("/dev/null")
+                ? Writer.nullWriter()
+                : files.write(pipeline.outputFile().get())) {
+            return run(new Flow(filters, text -> write(file, text), whenSatisfied), tool);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Cannot write %s (%s).".formatted(name, why(e)), e);
+        } catch (UncheckedIOException e) {
+            throw new IllegalArgumentException("Cannot write %s (%s).".formatted(name, e.getMessage()), e);
+        }
+    }
+
+    private int run(Flow started, Tool tool) throws InterruptedException {
+        flow = Optional.of(started);
+        try {
+            int status = tool.run();
+            started.end();
+            return status;
+        } finally {
+            flow = Optional.empty();
+        }
+    }
+
+    private static void write(Writer file, String text) {
+        try {
+            file.write(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(why(e), e);
+        }
+    }
+
+    private static String why(IOException e) {
+        if (e instanceof NoSuchFileException) {
+            return "no such file or folder";
+        }
+        return e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
+    }
+
+    @Override
+    public void out(String text) {
+        flow.ifPresentOrElse(running -> running.accept(text), () -> screen.out(text));
+    }
+
+    @Override
+    public void err(String text) {
+        screen.err(text);
+    }
+
+    @Override
+    public Optional<String> line(String prompt) {
+        return screen.line(prompt);
+    }
+
+    @Override
+    public boolean isAttended() {
+        return screen.isAttended();
+    }
+
+    @Override
+    public void event(String sentence) {
+        screen.event(sentence);
+    }
+
+    /** One pipeline's filters. Text arrives on the thread that reads the tool's JVM, which must not get an exception. */
+    private static final class Flow {
+        private final List<LineFilter> filters;
+        private final Consumer<String> sink;
+        private final Runnable whenSatisfied;
+
+        // Guarded by this.
+        private final StringBuilder partialLine = new StringBuilder();
+        private Optional<RuntimeException> failure = Optional.empty();
+        private boolean satisfied;
+
+        Flow(List<LineFilter> filters, Consumer<String> sink, Runnable whenSatisfied) {
+            this.filters = filters;
+            this.sink = sink;
+            this.whenSatisfied = whenSatisfied;
+        }
+
+        synchronized void accept(String text) {
+            partialLine.append(text);
+            int end = partialLine.lastIndexOf("\n") + 1;
+            String lines = partialLine.substring(0, end);
+            partialLine.delete(0, end);
+            try {
+                lines.lines().filter(line -> failure.isEmpty()).forEach(into(0));
+            } catch (IllegalArgumentException | UncheckedIOException e) {
+                failure = Optional.of(e);
+            }
+            if (!satisfied && (failure.isPresent() || filters.stream().anyMatch(LineFilter::isSatisfied))) {
+                satisfied = true;
+                whenSatisfied.run();
+            }
+        }
+
+        private Consumer<String> into(int filter) {
+            return filter == filters.size()
+                    ? line -> sink.accept(line + "\n")
+                    : line -> filters.get(filter).accept(line, into(filter + 1));
+        }
+
+        synchronized void end() {
+            if (!partialLine.isEmpty()) {
+                accept("\n");
+            }
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
+            for (int filter = 0; filter < filters.size(); filter++) {
+                filters.get(filter).end(into(filter + 1));
+            }
+        }
+    }
+}

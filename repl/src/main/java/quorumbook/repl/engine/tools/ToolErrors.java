@@ -1,0 +1,81 @@
+package quorumbook.repl.engine.tools;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.lessons.Nearest;
+
+/** What one run of a tool says on standard error, in sentences: Kafka's tools print a stack trace for a typing mistake. */
+final class ToolErrors {
+    private static final Pattern FRAME = Pattern.compile("\t(at |\\.\\.\\. \\d+ more).*");
+    /** What a trace begins with: exceptions, each in the message of the one before. */
+    private static final Pattern THROWN = Pattern.compile(
+            "(?:Exception in thread \"[^\"]*\" |Caused by: )?" + "(?:(?:[a-z]\\w*\\.)+([A-Z][\\w$]*)(?:: |$))+(.*)");
+
+    private static final Pattern UNKNOWN_OPTION = Pattern.compile("(?:.*: )?(\\S+) is not a recognized option");
+
+    private static final List<String> REMOVED = List.of("--zookeeper", "--broker-list");
+
+    private final String tool;
+    // Guarded by this.
+    private String begun = "";
+    private String said = "";
+    private boolean inTrace;
+    private boolean over;
+
+    ToolErrors(String tool) {
+        this.tool = tool;
+    }
+
+    /** What is to be shown of the lines that the text completes. */
+    synchronized String of(String text) {
+        StringBuilder shown = new StringBuilder();
+        String rest = begun + text;
+        for (int end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n')) {
+            shown.append(line(rest.substring(0, end)));
+            rest = rest.substring(end + 1);
+        }
+        begun = rest;
+        return shown.toString();
+    }
+
+    /** The last line, if the tool has not ended it. */
+    synchronized String end() {
+        return begun.isEmpty() ? "" : of("\n");
+    }
+
+    private String line(String line) {
+        Matcher unknown = UNKNOWN_OPTION.matcher(line);
+        if (over || FRAME.matcher(line).matches() || inTrace && line.isBlank()) {
+            return "";
+        }
+        if (unknown.matches()) {
+            // What follows is a trace, or a hundred lines of help that push this one off the screen.
+            over = true;
+            return unknown.group(1) + " is not a recognized option. " + meant("--" + unknown.group(1)) + "\n";
+        }
+        Matcher thrown = THROWN.matcher(line);
+        inTrace = thrown.matches();
+        return inTrace ? exception(thrown.group(1), thrown.group(2)) : say(line);
+    }
+
+    private String exception(String name, String message) {
+        if (message.isEmpty()) {
+            return say(name);
+        }
+        return said.contains(message) ? "" : say(name + ": " + message);
+    }
+
+    private String say(String sentence) {
+        said = sentence;
+        return sentence + "\n";
+    }
+
+    private String meant(String option) {
+        if (REMOVED.contains(option)) {
+            return "--bootstrap-server has taken its place, and here you can leave that out.";
+        }
+        List<String> nearest = Nearest.of(option, KafkaOptions.of(tool));
+        return nearest.isEmpty() ? tool + " --help lists them." : "Did you mean " + nearest.get(0) + "?";
+    }
+}

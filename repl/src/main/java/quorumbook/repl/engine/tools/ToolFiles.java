@@ -1,0 +1,83 @@
+package quorumbook.repl.engine.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.FilterWriter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.LimitedInput;
+import quorumbook.repl.file.SavedText;
+import quorumbook.repl.input.Pipeline.OutputFile;
+
+/** The files that {@code <} and {@code >} name. */
+public interface ToolFiles {
+    String read(String name) throws IOException;
+
+    Writer write(OutputFile file) throws IOException;
+
+    /** Real files, relative to the folder in which the workbook was started. */
+    final class OfThisMachine implements ToolFiles {
+        private static final int MAX_MEGABYTES = 16;
+
+        /** For code that is trusted. */
+        public OfThisMachine() {}
+
+        @Override
+        public String read(String name) throws IOException {
+            return DecodedText.ofAnyFormat(LimitedInput.read(SavedText.path(name), MAX_MEGABYTES << 20))
+                    .text();
+        }
+
+        @Override
+        public Writer write(OutputFile file) throws IOException {
+            StandardOpenOption mode = file.append() ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING;
+            Path path = SavedText.path(file.name());
+            return Files.newBufferedWriter(path, UTF_8, StandardOpenOption.CREATE, StandardOpenOption.WRITE, mode);
+        }
+    }
+
+    /** For a submission in the sandbox: it can read back what it has written, and touches no file of the grader's. */
+    final class InMemory implements ToolFiles {
+        private static final int MAX_CHARACTERS = 1 << 20;
+
+        private final Map<String, StringWriter> files = new HashMap<>();
+        private int written;
+
+        /** Empty at first. */
+        public InMemory() {}
+
+        @Override
+        public String read(String name) throws IOException {
+            StringWriter file = files.get(name);
+            if (file == null) {
+                throw new IOException(
+                        "in the sandbox there are only the files that '>' has written; give the lines with <<END");
+            }
+            return file.toString();
+        }
+
+        @Override
+        public Writer write(OutputFile file) {
+            if (!file.append()) {
+                files.remove(file.name());
+            }
+            return new FilterWriter(files.computeIfAbsent(file.name(), unused -> new StringWriter())) {
+                @Override
+                public void write(String text, int from, int length) throws IOException {
+                    if (length > MAX_CHARACTERS - written) {
+                        throw new IOException("a submission may write 1 MB in all");
+                    }
+                    written += length;
+                    super.write(text, from, length);
+                }
+            };
+        }
+    }
+}

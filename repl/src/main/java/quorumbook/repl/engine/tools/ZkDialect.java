@@ -1,0 +1,57 @@
+package quorumbook.repl.engine.tools;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Brings a {@code zk} command from an older tutorial up to date, and points out the words that zkCli drops silently. */
+final class ZkDialect {
+    private static final Map<String, List<String>> RENAMED =
+            Map.of("rmr", List.of("deleteall"), "ls2", List.of("ls", "-s"));
+
+    private ZkDialect() {}
+
+    /** @param tell gets a sentence for each thing that was changed */
+    static List<String> translate(List<String> typed, String ensemble, Consumer<String> tell) {
+        List<String> words = new ArrayList<>(typed);
+        if (words.size() > 1 && List.of("connect", "-server").contains(words.get(0))) {
+            words.set(1, LabAddresses.inConnectString(typed.get(1), ensemble));
+            if (!words.get(1).equals(typed.get(1))) {
+                tell.accept("In this lab, %s stands for %s.".formatted(typed.get(1), words.get(1)));
+            }
+        }
+        int command = words.size() > 2 && words.get(0).equals("-server") ? 2 : 0;
+        List<String> renamed = RENAMED.get(words.get(command));
+        if (renamed != null) {
+            tell.accept("%s is called %s now.".formatted(words.remove(command), String.join(" ", renamed)));
+            words.addAll(command, renamed);
+        }
+        return words;
+    }
+
+    /** A sentence if the command has more words after its value, and these are probably not meant as zkCli takes them. */
+    static Optional<String> surplusWords(List<String> words) {
+        List<String> operands = new ArrayList<>();
+        for (int at = 1; at < words.size(); at++) {
+            if (words.get(at).matches("-[tv]")) {
+                at++;
+            } else if (!words.get(at).matches("-[a-zA-Z]+")) {
+                operands.add(words.get(at));
+            }
+        }
+        if (operands.size() < 3 || !List.of("create", "set").contains(words.get(0))) {
+            return Optional.empty();
+        }
+        boolean isSet = words.get(0).equals("set");
+        if (isSet && operands.size() == 3 && operands.get(2).matches("-?\\d+")) {
+            return Optional.of("set ignores the %s at the end. A version needs -v: zk set -v %s %s %s"
+                    .formatted(operands.get(2), operands.get(2), operands.get(0), operands.get(1)));
+        }
+        return !isSet && operands.size() == 3 && operands.get(2).matches(".*:.*:.*")
+                ? Optional.empty()
+                : Optional.of("A value with spaces needs quotes: \"%s\""
+                        .formatted(String.join(" ", operands.subList(1, operands.size()))));
+    }
+}

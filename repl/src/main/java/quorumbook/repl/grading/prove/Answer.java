@@ -1,0 +1,74 @@
+package quorumbook.repl.grading.prove;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
+import quorumbook.lessons.LessonId;
+
+/**
+ * A submission whose verdict is known in advance.
+ *
+ * @param folder where its file, its recording and its approved page are
+ * @param text what is submitted
+ * @param digest changes when the answer does, and is the same on every machine
+ */
+public record Answer(
+        Lab lab, String name, Path folder, String text, String digest, long seed, Expectation expectation) {
+    /** A line of an answer that stands for all {@code run} blocks of the lesson. */
+    public static final String LESSON_LINES = "// the lesson's own lines";
+
+    /** A line that stands for the exercise's starter file. */
+    public static final String STARTER = "// the starter file";
+
+    public static final String RECORDING_SUFFIX = ".recording.gz";
+    public static final String PAGE_SUFFIX = ".page.txt";
+
+    private static final String NEEDS_FAULT = "// needs fault:";
+
+    public LessonId exercise() {
+        return LessonId.of(lab.id().toString());
+    }
+
+    /** Unique among all answers: {@code zookeeper/tree/answer-by-code}. */
+    public String id() {
+        return lab.id() + "/" + name;
+    }
+
+    public boolean isRight() {
+        return expectation instanceof Expectation.Passes;
+    }
+
+    /** Whether it submits the lesson's {@code run} blocks. */
+    public boolean isTheLesson() {
+        return text.lines().anyMatch(LESSON_LINES::equals);
+    }
+
+    /** The check that must fail, if this is a wrong answer. */
+    public Optional<String> caughtBy() {
+        return expectation instanceof Expectation.CaughtBy caught ? Optional.of(caught.check()) : Optional.empty();
+    }
+
+    /** The kinds of fault without which this wrong answer would not be caught, from its {@code // needs fault:} lines. */
+    public List<String> neededFaults() {
+        return text.lines()
+                .filter(line -> line.startsWith(NEEDS_FAULT))
+                .flatMap(line -> Stream.of(line.substring(NEEDS_FAULT.length()).split(",")))
+                .map(String::strip)
+                .toList();
+    }
+
+    public Path recordingFile() {
+        return folder.resolve(name + RECORDING_SUFFIX);
+    }
+
+    public Path pageFile() {
+        return folder.resolve(name + PAGE_SUFFIX);
+    }
+
+    /** The same answer with other drawn values. */
+    public Answer withSeed(long other) {
+        return new Answer(lab, name, folder, text, digest, other, expectation);
+    }
+}

@@ -1,0 +1,133 @@
+package quorumbook.repl.grading.prove;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.Check;
+import quorumbook.labs.Lab;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.text.NotTextException;
+import quorumbook.repl.file.SavedText;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.command.Submission;
+
+/** Reads the answers of exercises: right ones from {@code TRACK/NAME/*.jsh}, wrong ones from {@code wrong/} below it. */
+public record AnswerFolder(Path root, Book book) {
+    /** The empty submission, which every exercise is proved with. It has a recording but no file. */
+    public static final String NOTHING_DONE = "nothing-done";
+
+    private static final long SEED = 4711;
+    private static final String SUFFIX = ".jsh";
+    private static final String CAUGHT_BY = "// caught by:";
+
+    public Path folder(Lab lab) {
+        return root.resolve(lab.id().track()).resolve(lab.id().name());
+    }
+
+    /**
+     * The right answers, the empty submission and the wrong answers, in that order.
+     *
+     * @throws ProofException if there is no right answer, or a file is not a valid answer
+     */
+    public List<Answer> answers(Lab lab) {
+        List<Answer> answers = new ArrayList<>();
+        for (Path file : files(folder(lab))) {
+            // Right answers get different values, so that a check cannot fit one draw only.
+            answers.add(answer(lab, file, read(file), SEED + name(file).hashCode(), new Expectation.Passes()));
+        }
+        if (answers.isEmpty()) {
+            throw new ProofException("%s has no right answer. Write one as %s."
+                    .formatted(lab.id(), folder(lab).resolve("answer.jsh")));
+        }
+        answers.add(answer(lab, folder(lab).resolve(NOTHING_DONE + SUFFIX), "", SEED, new Expectation.NoProgress()));
+        for (Path file : files(folder(lab).resolve("wrong"))) {
+            String text = read(file);
+            answers.add(answer(lab, file, text, SEED, caughtBy(lab, file, text)));
+        }
+        requireDistinctNames(lab, answers);
+        return answers;
+    }
+
+    private Answer answer(Lab lab, Path file, String source, long usualSeed, Expectation expectation) {
+        String written = source.replace(
+                Answer.STARTER,
+                Answer.STARTER + "\n"
+                        + book.starter(LessonId.of(lab.id().toString())).orElse(""));
+        long seed = Submission.draw(lab, written).orElse(usualSeed);
+        Lesson lesson = book.lesson(LessonId.of(lab.id().toString()));
+        String text = withLessonLines(written, lesson.filledWith(lab.given(seed).values()));
+        // The digest takes the lesson without its values: some of them are paths of this machine.
+        String digest = Sha256.of(seed + "\n" + withLessonLines(written, lesson));
+        return new Answer(lab, name(file), file.resolveSibling(""), text, digest, seed, expectation);
+    }
+
+    private static String withLessonLines(String text, Lesson lesson) {
+        String lines = lesson.runs().stream()
+                .flatMap(run -> run.source().strip().lines())
+                .collect(Collectors.joining("\n"));
+        return text.lines()
+                .map(line -> line.equals(Answer.LESSON_LINES) ? line + "\n" + lines + "\n" : line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static Expectation caughtBy(Lab lab, Path file, String text) {
+        List<String> checks = lab.checks().stream().map(Check::id).toList();
+        return text.lines()
+                .findFirst()
+                .filter(line -> line.startsWith(CAUGHT_BY))
+                .map(line -> line.substring(CAUGHT_BY.length()).strip())
+                .filter(checks::contains)
+                .map(Expectation.CaughtBy::new)
+                .orElseThrow(() ->
+                        new ProofException("%s:1: a wrong answer must begin with '%s CHECK', where CHECK is one of %s."
+                                .formatted(file, CAUGHT_BY, String.join(", ", checks))));
+    }
+
+    private void requireDistinctNames(Lab lab, List<Answer> answers) {
+        Set<String> names = new HashSet<>();
+        for (Answer answer : answers) {
+            if (!names.add(answer.name())) {
+                throw new ProofException(
+                        "%s: the name '%s' is used twice (%s is the empty submission). Rename one file."
+                                .formatted(folder(lab), answer.name(), NOTHING_DONE));
+            }
+        }
+    }
+
+    private static String name(Path file) {
+        String name = file.getFileName().toString();
+        return name.substring(0, name.length() - SUFFIX.length());
+    }
+
+    private static List<Path> files(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            // Editors and macOS leave hidden files with the same suffix.
+            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.jsh"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new ProofException("Cannot list %s (%s).".formatted(folder, e), e);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return SavedText.read(file);
+        } catch (NotTextException e) {
+            throw new ProofException(e.about(file.toString()), e);
+        } catch (IOException e) {
+            throw new ProofException("Cannot read %s (%s).".formatted(file, e), e);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package quorumbook.repl.grading.prove;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.labs.Report;
+import quorumbook.repl.file.SavedText;
+import quorumbook.repl.file.WholeFile;
+import quorumbook.repl.workbook.command.Verdicts;
+
+/**
+ * The text that a learner sees for a wrong answer, as its author has read and approved it. For the answer that runs the
+ * lesson's own lines, the page begins with the lines that fail.
+ */
+final class ApprovedPage {
+    private static final String NO_ERRORS = "All lines of the lesson work.";
+
+    private ApprovedPage() {}
+
+    static void write(Answer answer, AnswerRun run) {
+        try {
+            WholeFile.write(answer.pageFile(), String.join("\n", lines(answer, run)) + "\n");
+        } catch (IOException e) {
+            throw new ProofException("Cannot write %s (%s).".formatted(answer.pageFile(), e), e);
+        }
+    }
+
+    /** The first line that differs from the approved page. Empty if none does, or no page is approved. */
+    static Optional<String> difference(Answer answer, AnswerRun run) {
+        return approved(answer).flatMap(approved -> difference(answer, approved, lines(answer, run)));
+    }
+
+    /** The same for the lesson's failing lines alone. Unlike the wording of a verdict, they do not depend on timing. */
+    static Optional<String> differenceInLessonErrors(Answer answer, AnswerRun run) {
+        List<String> approved = approved(answer).orElse(List.of(NO_ERRORS)).stream()
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
+        return answer.isTheLesson() ? difference(answer, approved, masked(lessonErrors(run))) : Optional.empty();
+    }
+
+    private static Optional<String> difference(Answer answer, List<String> approved, List<String> seen) {
+        for (int index = 0; index < Math.max(approved.size(), seen.size()); index++) {
+            String before = index < approved.size() ? approved.get(index) : "(nothing)";
+            String now = index < seen.size() ? seen.get(index) : "(nothing)";
+            if (!before.equals(now)) {
+                return Optional.of("%s:%d: the page differs from the approved one.\napproved: %s\nnow:      %s"
+                        .formatted(answer.pageFile(), index + 1, before, now));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<List<String>> approved(Answer answer) {
+        try {
+            return Files.exists(answer.pageFile())
+                    ? Optional.of(masked(SavedText.read(answer.pageFile())))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new ProofException(
+                    "Cannot read %s (%s). Write it again with --approve.".formatted(answer.pageFile(), e), e);
+        }
+    }
+
+    private static List<String> lines(Answer answer, AnswerRun run) {
+        String verdict = Verdicts.page(Report.of(answer.lab(), run.history())).plainText();
+        return masked(answer.isTheLesson() ? lessonErrors(run) + "\n\n" + verdict : verdict);
+    }
+
+    private static String lessonErrors(AnswerRun run) {
+        return run.errors().isEmpty()
+                ? NO_ERRORS
+                : run.errors().stream().collect(Collectors.joining("\n  ", "Lines of the lesson that fail:\n  ", ""));
+    }
+
+    /** Hides ids, ports and the counts of a race, so that a new recording does not change the page. */
+    private static List<String> masked(String text) {
+        return text.replaceAll("0x[0-9a-f]+", "0x…")
+                .replaceAll("127\\.0\\.0\\.1:[0-9]+", "127.0.0.1:…")
+                .replaceAll("[0-9]+(?= updates\\b| were reported\\b)", "…")
+                .replaceAll("[1-9][0-9]*(?= (of [0-9]+ )?acknowledged records were lost)", "…")
+                .strip()
+                .lines()
+                .map(String::stripTrailing)
+                .toList();
+    }
+}

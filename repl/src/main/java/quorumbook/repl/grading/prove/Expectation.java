@@ -1,0 +1,83 @@
+package quorumbook.repl.grading.prove;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict.Outcome;
+
+/** The verdict that an answer declares for itself. */
+public sealed interface Expectation {
+    /** How the report differs from this expectation; empty if it meets it. */
+    Optional<String> mismatch(Report report);
+
+    /** For a line of output: {@code passes}, {@code is caught}. */
+    String describe();
+
+    /** A right answer: every check passes. */
+    record Passes() implements Expectation {
+        @Override
+        public Optional<String> mismatch(Report report) {
+            return otherOutcome(report, Outcome.PASS);
+        }
+
+        @Override
+        public String describe() {
+            return "passes";
+        }
+    }
+
+    /** A wrong answer: the named check fails. Other checks may fail too. */
+    record CaughtBy(String check) implements Expectation {
+        @Override
+        public Optional<String> mismatch(Report report) {
+            List<String> failed = checks(report, judged -> judged.verdict().outcome() == Outcome.FAIL);
+            return otherOutcome(report, Outcome.FAIL)
+                    .or(() -> failed.contains(check)
+                            ? Optional.empty()
+                            : Optional.of("The checks that fail are %s, not %s.".formatted(failed, check)));
+        }
+
+        @Override
+        public String describe() {
+            return "is caught";
+        }
+    }
+
+    /** An attempt that leaves the lab untouched: it fails, and exactly the safety checks pass. */
+    record NoProgress() implements Expectation {
+        @Override
+        public Optional<String> mismatch(Report report) {
+            List<String> passed = checks(report, judged -> judged.verdict().outcome() == Outcome.PASS);
+            List<String> safety = checks(report, judged -> judged.check().isSafety());
+            return otherOutcome(report, Outcome.FAIL)
+                    .or(() -> passed.equals(safety)
+                            ? Optional.empty()
+                            : Optional.of("The checks that pass on the untouched lab are %s; the safety checks are %s."
+                                    .formatted(passed, safety)));
+        }
+
+        @Override
+        public String describe() {
+            return "earns nothing";
+        }
+    }
+
+    private static Optional<String> otherOutcome(Report report, Outcome expected) {
+        return report.outcome() == expected
+                ? Optional.empty()
+                : Optional.of("The verdict is %s, not %s.".formatted(word(report.outcome()), word(expected)));
+    }
+
+    private static String word(Outcome outcome) {
+        return outcome.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static List<String> checks(Report report, Predicate<Report.Judged> wanted) {
+        return report.judged().stream()
+                .filter(wanted)
+                .map(judged -> judged.check().id())
+                .toList();
+    }
+}

@@ -1,0 +1,152 @@
+package quorumbook.repl.grading.prove;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.repl.grading.prove.ProofResult.Status;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.Grading;
+import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Tried;
+import quorumbook.repl.grading.run.WorkList;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Program;
+
+/**
+ * Runs answers on real servers. It hands them to the grader, so they are scheduled, limited and retried exactly as a
+ * class's submissions are.
+ *
+ * @param jobs how many answers run at the same time, each on its own cluster
+ */
+public record LiveProof(Program program, Book book, int jobs) {
+    /** For one answer, including the start of its servers. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+    /** From so many answers on, the faster server starts make up for the time that class-data archives take to build. */
+    private static final int ANSWERS_WORTH_ARCHIVES = 20;
+
+    private static final int TRANSCRIPT_LINES = 30;
+
+    /**
+     * Reports each answer once, as soon as it is judged. The listener is called by one thread at a time.
+     *
+     * @throws ClusterException if servers cannot be started
+     * @throws IOException if the listener throws; it has that exception's message
+     */
+    public void run(List<Answer> answers, Consumer<ProofResult> listener) throws IOException, InterruptedException {
+        if (answers.size() >= ANSWERS_WORTH_ARCHIVES) {
+            buildArchives(answers);
+        }
+        // On a busy machine a correct line of a lesson can fail once, such as the first request to a server that is
+        // still
+        // starting. A wrong line fails the second time too.
+        Queue<Answer> again = new ConcurrentLinkedQueue<>();
+        grade(answers, result -> {
+            if (result.isAsDeclared() && !result.withLessonLinesCompared().isAsDeclared()) {
+                again.add(result.answer());
+            } else {
+                listener.accept(result);
+            }
+        });
+        grade(List.copyOf(again), listener);
+    }
+
+    private void buildArchives(List<Answer> answers) {
+        program.chosen()
+                .backend()
+                .warm(
+                        program.run(),
+                        answers.stream()
+                                .flatMap(answer -> answer.lab().cluster().nodes().stream())
+                                .map(NodeSpec::software)
+                                .collect(Collectors.toSet()));
+    }
+
+    private void grade(List<Answer> answers, Consumer<ProofResult> listener) throws IOException, InterruptedException {
+        Map<Paper, Answer> papers = answers.stream()
+                .collect(Collectors.toMap(
+                        answer -> Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
+                        Function.identity()));
+        Supplier<String> runtime = program.chosen().backend()::name;
+        Jobs parallel = Jobs.asked(jobs, papers.size());
+        Grading grading = new Grading(
+                new Collector(papers, runtime, listener),
+                new Results(book, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
+                () -> Examiner.trusting(program, book, parallel),
+                TIMEOUT,
+                Grading.Watcher.NONE);
+        int judged = grading.grade(List.copyOf(papers.keySet()), parallel.all(), WorkList.Shapes.of(book, parallel))
+                .size();
+        if (grading.standstill().isPresent()) {
+            throw new ClusterException(grading.standstill().get());
+        }
+        if (judged < papers.size()) {
+            throw new InterruptedException("stopped after %d of %d answers".formatted(judged, papers.size()));
+        }
+    }
+
+    /** Takes the place of the grades folder: nothing is stored, and every result goes to the listener. */
+    private static final class Collector implements Grading.Ledger {
+        private final Map<Paper, Answer> answers;
+        private final Supplier<String> runtime;
+        private final Consumer<ProofResult> listener;
+
+        Collector(Map<Paper, Answer> answers, Supplier<String> runtime, Consumer<ProofResult> listener) {
+            this.answers = answers;
+            this.runtime = runtime;
+            this.listener = listener;
+        }
+
+        @Override
+        public Optional<AttemptResult> finished(Paper paper) {
+            return Optional.empty();
+        }
+
+        @Override
+        public synchronized void keep(Paper paper, Tried tried) throws IOException {
+            try {
+                listener.accept(result(Objects.requireNonNull(answers.get(paper)), tried));
+            } catch (RuntimeException e) {
+                // The grader would turn it into "unknown" and go on, but it stops for an IOException.
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+
+        private ProofResult result(Answer answer, Tried tried) {
+            Optional<String> trouble = tried.result().trouble();
+            if (trouble.isPresent()) {
+                return new ProofResult(answer, Status.UNKNOWN, trouble.get(), Optional.empty());
+            }
+            Examined examined = tried.seen().orElseThrow();
+            ProofResult result = ProofResult.of(answer, AnswerRun.of(runtime.get(), examined));
+            if (result.isAsDeclared()) {
+                return tried.other().isPresent()
+                        ? result.with(Status.AS_DECLARED, "It ran twice, because one run was inconclusive.")
+                        : result;
+            }
+            List<String> output = examined.transcript().lines().toList();
+            List<String> last = output.subList(Math.max(0, output.size() - TRANSCRIPT_LINES), output.size());
+            return result.with(
+                    result.status(),
+                    "%s\nSeed %d, servers as %s. The output ended with:\n%s"
+                            .formatted(result.detail(), answer.seed(), runtime.get(), String.join("\n", last)));
+        }
+    }
+}

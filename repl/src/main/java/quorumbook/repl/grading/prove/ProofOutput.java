@@ -1,0 +1,78 @@
+package quorumbook.repl.grading.prove;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import quorumbook.repl.grading.prove.ProofResult.Status;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+
+/** The lines that {@code prove} prints, one result after the other, and its exit code. Not thread-safe. */
+public final class ProofOutput {
+    private final List<ProofResult> results = new ArrayList<>();
+
+    /** Counts the result and returns its line. A detail that the result before had too is not repeated. */
+    public Page add(ProofResult result) {
+        boolean repeats =
+                !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());
+        results.add(result);
+        Page.Writing page = Page.writing()
+                .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), words(result));
+        if (!result.detail().isEmpty() && !repeats) {
+            page.verbatim(Tone.PLAIN, result.detail().indent(4).stripTrailing());
+        }
+        return page.done();
+    }
+
+    private static Span mark(ProofResult result) {
+        return switch (result.status()) {
+            case AS_DECLARED -> Span.good("✓");
+            case UNKNOWN -> Span.warning("?");
+            case STALE, DIFFERS -> Span.bad("✗");
+        };
+    }
+
+    private static Span words(ProofResult result) {
+        return result.isAsDeclared()
+                ? Span.faint(result.answer().expectation().describe())
+                : Span.plain(words(result.status()));
+    }
+
+    private static String words(Status status) {
+        return switch (status) {
+            case AS_DECLARED -> "as declared";
+            case UNKNOWN -> "inconclusive";
+            case STALE -> "without a current recording";
+            case DIFFERS -> "not as declared";
+        };
+    }
+
+    public Page summary() {
+        StringJoiner counts = new StringJoiner(", ");
+        for (Status status : Status.values()) {
+            if (status == Status.AS_DECLARED || count(status) > 0) {
+                counts.add(count(status) + " " + words(status));
+            }
+        }
+        String sentence = String.format(
+                Locale.ROOT, "%d %s: %s.", results.size(), results.size() == 1 ? "answer" : "answers", counts);
+        return Page.writing()
+                .gap()
+                .line(exitCode() == 0 ? Span.good(sentence) : Span.bad(sentence))
+                .done();
+    }
+
+    /** 0 if all results are as declared, 2 if the only others are inconclusive, else 1. */
+    public int exitCode() {
+        if (count(Status.DIFFERS) + count(Status.STALE) > 0) {
+            return 1;
+        }
+        return count(Status.UNKNOWN) > 0 ? 2 : 0;
+    }
+
+    private long count(Status status) {
+        return results.stream().filter(result -> result.status() == status).count();
+    }
+}

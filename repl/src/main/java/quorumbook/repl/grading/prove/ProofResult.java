@@ -1,0 +1,54 @@
+package quorumbook.repl.grading.prove;
+
+import java.util.Optional;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict.Outcome;
+import quorumbook.repl.workbook.command.Verdicts;
+
+/**
+ * Whether one answer came out as it declares.
+ *
+ * @param detail what is wrong and what to do; if nothing is wrong, a remark or empty
+ * @param run empty if there was nothing to judge
+ */
+public record ProofResult(Answer answer, Status status, String detail, Optional<AnswerRun> run) {
+    /** From good to bad. */
+    public enum Status {
+        AS_DECLARED,
+        /** A live run had too little evidence for a verdict. */
+        UNKNOWN,
+        /** The recording is missing, unreadable or out of date. */
+        STALE,
+        DIFFERS
+    }
+
+    /** Judges the run with today's checks. */
+    static ProofResult of(Answer answer, AnswerRun run) {
+        Report report = Report.of(answer.lab(), run.history());
+        Optional<String> mismatch = answer.expectation().mismatch(report);
+        if (mismatch.isEmpty()) {
+            return new ProofResult(answer, Status.AS_DECLARED, "", Optional.of(run));
+        }
+        return new ProofResult(
+                answer,
+                report.outcome() == Outcome.UNKNOWN ? Status.UNKNOWN : Status.DIFFERS,
+                mismatch.get() + "\n" + Verdicts.claims(report).plainText().strip(),
+                Optional.of(run));
+    }
+
+    public boolean isAsDeclared() {
+        return status == Status.AS_DECLARED;
+    }
+
+    /** For a live run: also requires that the lines of the lesson which fail are the approved ones. */
+    public ProofResult withLessonLinesCompared() {
+        return run.filter(live -> isAsDeclared())
+                .flatMap(live -> ApprovedPage.differenceInLessonErrors(answer, live))
+                .map(difference -> with(Status.DIFFERS, difference))
+                .orElse(this);
+    }
+
+    ProofResult with(Status other, String otherDetail) {
+        return new ProofResult(answer, other, otherDetail, run);
+    }
+}

@@ -1,0 +1,130 @@
+package quorumbook.repl.grading.prove;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.config.Versions;
+import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.file.WholeFile;
+import quorumbook.repl.grading.prove.ProofResult.Status;
+
+/** Stores live runs beside their answers, and judges them again without servers. */
+public record Recordings(TrialDigests trials, Versions versions, String command) {
+
+    public Recordings(TrialDigests trials, Versions versions) {
+        this(trials, versions, "./quorumbook prove");
+    }
+
+    /** For the built-in exercises and those of the course, if there is one. */
+    public static Recordings of(Path home, Optional<CourseFolder> course) {
+        return new Recordings(
+                new TrialDigests(home.resolve("labs/src/main/java"), course),
+                Versions.built(),
+                "./quorumbook prove"
+                        + course.map(own -> " --course \"" + own.root() + "\"").orElse(""));
+    }
+
+    /** Recordings are committed, so one that grows without bound must be noticed. */
+    static final int MAX_KILOBYTES = 256;
+
+    /** For the built-in exercises of the checkout in that folder. */
+    public static Recordings ofProject(Path home) {
+        return of(home, Optional.empty());
+    }
+
+    /**
+     * Stores a live run if it came out as declared. Otherwise the recording that is there stays.
+     *
+     * @return the live result, or why it could not be stored
+     */
+    public ProofResult store(ProofResult live, MachineNames names) {
+        if (!live.isAsDeclared()) {
+            return live;
+        }
+        Answer answer = live.answer();
+        Recording recording = new Recording(inputs(answer), live.run().orElseThrow());
+        try {
+            byte[] bytes = RecordingFormat.encode(answer.lab().id().toString(), recording, names::removeFrom);
+            if (bytes.length > MAX_KILOBYTES * 1024) {
+                return live.with(
+                        Status.STALE,
+                        "The recording would have %d KB, and the limit is %d KB. Let the trial note fewer events."
+                                .formatted(bytes.length / 1024, MAX_KILOBYTES));
+            }
+            ProofResult stored =
+                    ProofResult.of(answer, RecordingFormat.decode(bytes).run());
+            if (!stored.isAsDeclared()) {
+                return live.with(
+                        Status.STALE,
+                        "The run was not recorded: its verdict depends on a path or name of this machine. "
+                                + stored.detail());
+            }
+            WholeFile.write(answer.recordingFile(), bytes);
+            return live;
+        } catch (IOException e) {
+            throw new ProofException("Cannot write %s (%s).".formatted(answer.recordingFile(), e), e);
+        }
+    }
+
+    /** The recording as it is stored, even if it is stale. */
+    public static Recording read(Answer answer) throws IOException {
+        return RecordingFormat.decode(StoredFile.bytes(answer.recordingFile()));
+    }
+
+    /** Judges the answer's recording with today's checks, and compares the page with the approved one. */
+    public ProofResult replay(Answer answer) {
+        Recording recording;
+        try {
+            recording = read(answer);
+        } catch (NoSuchFileException e) {
+            return stale(answer, "There is no recording.");
+        } catch (IOException e) {
+            return stale(answer, "%s cannot be read (%s).".formatted(answer.recordingFile(), e.getMessage()));
+        }
+        Optional<String> change = recording.inputs().changeTo(inputs(answer));
+        if (change.isPresent()) {
+            return stale(answer, "The recording is stale: %s.".formatted(change.get()));
+        }
+        ProofResult result = ProofResult.of(answer, recording.run());
+        if (!result.isAsDeclared()) {
+            // A recording had enough evidence when it was made, so "unknown" is a change in a check as well.
+            return result.with(Status.DIFFERS, result.detail());
+        }
+        return ApprovedPage.difference(answer, recording.run())
+                .map(difference -> result.with(
+                        Status.DIFFERS,
+                        "%s\nIf the new text is right, run:\n%s %s --replay --approve"
+                                .formatted(difference, command, answer.lab().id())))
+                .orElse(result);
+    }
+
+    /** Writes the page of a wrong answer from its recording, if that is current and the answer is caught as declared. */
+    public void approvePage(Answer answer) {
+        if (answer.caughtBy().isPresent()) {
+            replay(answer)
+                    .run()
+                    .filter(run -> ProofResult.of(answer, run).isAsDeclared())
+                    .ifPresent(run -> ApprovedPage.write(answer, run));
+        }
+    }
+
+    private ProofResult stale(Answer answer, String why) {
+        String detail = "%s Renew it with:\n%s %s --record --stale"
+                .formatted(why, command, answer.lab().id());
+        return new ProofResult(answer, Status.STALE, detail, Optional.empty());
+    }
+
+    private Recording.Inputs inputs(Answer answer) {
+        Map<String, String> servers = answer.lab().cluster().nodes().stream()
+                .map(NodeSpec::software)
+                .distinct()
+                .collect(Collectors.toMap(software -> software.name().toLowerCase(Locale.ROOT), versions::of));
+        return new Recording.Inputs(answer.digest(), trials.of(answer.lab()), servers);
+    }
+}

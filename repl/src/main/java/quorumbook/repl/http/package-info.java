@@ -1,5 +1,0 @@
-/** The embedded HTTP server, and what the live pages share: access checks, templates and server-sent events. */
-@NullMarked
-package quorumbook.repl.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,70 @@
+package quorumbook.repl.net.http;
+
+import io.javalin.http.sse.SseClient;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends a page's current content as server-sent events. Each browser is served on its own request thread and gets only the latest
+ * content, so a slow one delays nobody and needs no queue.
+ */
+public final class PageUpdates implements AutoCloseable {
+    /** Also without a signal, content is rendered this often: ages change, and a closed connection shows only on a write. */
+    private static final Duration REFRESH = Duration.ofSeconds(1);
+
+    private final Duration minimumGap;
+    private long version;
+    private boolean closed;
+
+    /** Signals that arrive within {@code minimumGap} after an event are sent as one. */
+    public PageUpdates(Duration minimumGap) {
+        this.minimumGap = minimumGap;
+    }
+
+    /** Says that the content may have changed. Never blocks on a browser. */
+    public synchronized void signal() {
+        version++;
+        notifyAll();
+    }
+
+    /** Sends {@code content} as an "update" event now and whenever it changes, until the browser or the server closes. */
+    public void stream(SseClient client, Supplier<String> content) {
+        String sent = null;
+        try {
+            for (long seen = awaitAfter(-1); seen >= 0 && !client.terminated(); seen = awaitAfter(seen)) {
+                // In an event stream, a carriage return ends a line and could start a field of its own.
+                String current = content.get().replace("\r\n", "\n").replace('\r', '\n');
+                if (current.equals(sent)) {
+                    client.sendComment("unchanged");
+                } else {
+                    client.sendEvent("update", current);
+                    sent = current;
+                }
+                waitUntil(() -> closed, minimumGap);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The current version, or -1 once closed. */
+    private synchronized long awaitAfter(long seen) throws InterruptedException {
+        waitUntil(() -> closed || version != seen, REFRESH);
+        return closed ? -1 : version;
+    }
+
+    private synchronized void waitUntil(BooleanSupplier condition, Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+}

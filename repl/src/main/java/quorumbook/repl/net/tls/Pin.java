@@ -1,0 +1,29 @@
+package quorumbook.repl.net.tls;
+
+import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
+import quorumbook.repl.file.Sha256;
+
+/**
+ * The first bytes of a certificate's SHA-256 hash. It may be shortened, because a forger needs a second preimage: collisions
+ * between two certificates of their own are of no use.
+ *
+ * @param hex from {@link #MIN_BYTES} to 32 bytes, in lower case
+ */
+public record Pin(String hex) {
+    public static final int MIN_BYTES = 10;
+
+    public Pin {
+        if (!hex.matches("([0-9a-f]{2}){" + MIN_BYTES + ",32}")) {
+            throw new IllegalArgumentException("A pin has " + MIN_BYTES + " to 32 bytes in hexadecimal: " + hex);
+        }
+    }
+
+    static Pin of(Certificate certificate, int bytes) throws CertificateEncodingException {
+        return new Pin(Sha256.of(certificate.getEncoded()).substring(0, 2 * bytes));
+    }
+
+    boolean matches(Certificate certificate) throws CertificateEncodingException {
+        return equals(of(certificate, hex.length() / 2));
+    }
+}

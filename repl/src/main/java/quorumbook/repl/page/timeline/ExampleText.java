@@ -1,0 +1,93 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.history.History;
+import quorumbook.labs.search.Counterexample;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Step;
+
+/** Lays a search's failing case out in columns, one line for each step. */
+public record ExampleText(List<Line> lines) {
+    /** With the verdict around them, so many fit on a screen of 24 rows. */
+    public static final int SCREEN_ROWS = 10;
+
+    public static final int PAGE_ROWS = 30;
+
+    private static final int WIDTH = 78;
+    private static final int NUMBER_WIDTH = 5;
+    private static final int MAX_WORKER_WIDTH = 14;
+    private static final int REPLY_WIDTH = 18;
+
+    /** What makes a path unique for its attempt, trial and case: {@code /orders-4f2a-1-17}. */
+    private static final Pattern CASE_SUFFIX = Pattern.compile("-[0-9a-f]{4}-\\d+-\\d+\\b");
+
+    /** UUIDs, session ids, and the zeros of a sequence number. */
+    private static final Pattern LONG_ID =
+            Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|0{8}(?=\\d\\d\\b)|[0-9a-f]{14,}(?=\\W|_)");
+
+    public record Line(Kind kind, String text) {}
+
+    /** Has no lines unless the failure is that of a search's case. */
+    public static ExampleText of(History history, List<Integer> failure, int rows) {
+        List<Step> steps = Counterexample.at(history, failure)
+                .map(example -> example.shortenedTo(rows).steps())
+                .orElse(List.of());
+        List<String> workers = steps.stream()
+                .map(Step::worker)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        int workerWidth = workers.size() < 2 ? 0 : Math.min(MAX_WORKER_WIDTH, widest(workers.stream())) + 2;
+        List<Step> requests =
+                steps.stream().filter(step -> step.kind() == Kind.REQUEST).toList();
+        int requestWidth = Math.min(
+                widest(requests.stream().map(Step::text)) + 2,
+                WIDTH
+                        - NUMBER_WIDTH
+                        - workerWidth
+                        - Math.min(REPLY_WIDTH, widest(requests.stream().map(Step::reply))));
+        return new ExampleText(steps.stream()
+                .map(step -> new Line(
+                        step.kind(), cut(line(step, workerWidth, requestWidth).stripTrailing(), WIDTH)))
+                .toList());
+    }
+
+    private static String line(Step step, int workerWidth, int requestWidth) {
+        String indent = " ".repeat(NUMBER_WIDTH);
+        String worker = workerWidth == 0 ? "" : column(step.worker(), workerWidth);
+        return switch (step.kind()) {
+            case REQUEST ->
+                "%3d  ".formatted(step.number()) + worker + column(step.text(), requestWidth) + brief(step.reply());
+            case PROGRAM -> indent + worker + brief(step.text());
+            case SCENARIO -> indent + "... " + brief(step.text());
+            case DISTURBANCE -> "  !  ... " + brief(step.text());
+            case GAP -> indent + step.text();
+        };
+    }
+
+    private static int widest(Stream<String> texts) {
+        return texts.mapToInt(text -> brief(text).length()).max().orElse(0);
+    }
+
+    private static String column(String text, int width) {
+        String shown = cut(brief(text), width - 2);
+        return shown + " ".repeat(width - shown.length());
+    }
+
+    private static String brief(String text) {
+        return LONG_ID.matcher(CASE_SUFFIX.matcher(text).replaceAll(""))
+                .replaceAll("…")
+                .replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+    }
+
+    private static String cut(String text, int width) {
+        return text.length() <= width ? text : text.substring(0, width - 1) + "…";
+    }
+
+    public String text() {
+        return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,94 @@
+package quorumbook.repl.page.timeline;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import quorumbook.labs.cluster.Proof;
+
+/**
+ * Puts every moment into one summary row. The same action on several servers shares a row, and so do operations with the
+ * same outcome between two faults or phases.
+ */
+final class Grouping {
+    private static final Duration SAME_ACTION = Duration.ofSeconds(3);
+    private static final Set<Importance> ENDS_OPERATIONS = EnumSet.of(
+            Importance.SERVER_ACTION, Importance.FAULT, Importance.HEALED, Importance.PHASE, Importance.TYPED);
+
+    private final Ranking ranking;
+    private final List<List<Moment>> groups = new ArrayList<>();
+    private final Map<Outcome, List<Moment>> operations = new HashMap<>();
+    /** The last group that a reader would see between two server actions. */
+    private List<Moment> previous = new ArrayList<>();
+
+    private record Outcome(Sign sign, List<String> broken) {}
+
+    private Grouping(Ranking ranking) {
+        this.ranking = ranking;
+    }
+
+    /** In the order of their first moments. */
+    static List<SummaryRow> rows(Timeline timeline) {
+        Grouping grouping = new Grouping(new Ranking(timeline.moments()));
+        timeline.moments().forEach(grouping::add);
+        return grouping.rankedRows();
+    }
+
+    private void add(Moment moment) {
+        Importance importance = ranking.of(moment);
+        if (ENDS_OPERATIONS.contains(importance)) {
+            operations.clear();
+        }
+        List<Moment> group;
+        if (importance == Importance.OPERATIONS) {
+            group = operations.computeIfAbsent(new Outcome(moment.sign(), moment.broken()), outcome -> newGroup());
+        } else {
+            group = continuesAction(moment) ? previous : newGroup();
+        }
+        group.add(moment);
+        if (!Importance.ROLE.isAtLeast(importance) || !moment.broken().isEmpty()) {
+            previous = group;
+        }
+    }
+
+    private List<Moment> newGroup() {
+        List<Moment> group = new ArrayList<>();
+        groups.add(group);
+        return group;
+    }
+
+    private boolean continuesAction(Moment moment) {
+        if (previous.isEmpty() || verbs(moment).isEmpty()) {
+            return false;
+        }
+        Moment last = previous.get(previous.size() - 1);
+        return verbs(last).equals(verbs(moment))
+                && last.sign() == moment.sign()
+                && last.broken().equals(moment.broken())
+                && Duration.between(last.at(), moment.at()).compareTo(SAME_ACTION) < 0;
+    }
+
+    private static List<String> verbs(Moment moment) {
+        return Ranking.serverActions(moment).stream().map(Proof::verb).toList();
+    }
+
+    private List<SummaryRow> rankedRows() {
+        Set<String> claims = new HashSet<>();
+        List<SummaryRow> rows = new ArrayList<>();
+        for (List<Moment> group : groups) {
+            Moment first = group.get(0);
+            Importance importance = ranking.of(first);
+            if (claims.addAll(first.broken())) {
+                importance = Importance.FIRST_BREAK;
+            } else if (!first.broken().isEmpty() && !importance.isAtLeast(Importance.FURTHER_BREAK)) {
+                importance = Importance.FURTHER_BREAK;
+            }
+            rows.add(new SummaryRow(group, importance));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,92 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+
+/** The pieces of a row in the terminal: its number and time, and the character of each lane. */
+final class LaneCells {
+    private final Timeline timeline;
+    private final int pitch;
+    private final int numberColumns;
+    private final int timeColumns;
+
+    /** @param pitch the columns that one lane takes */
+    LaneCells(Timeline timeline, int pitch) {
+        this.timeline = timeline;
+        this.pitch = pitch;
+        List<Moment> moments = timeline.moments();
+        this.numberColumns = Math.max(2, Integer.toString(moments.size()).length());
+        this.timeColumns =
+                moments.isEmpty() ? 0 : time(moments.get(moments.size() - 1)).length();
+    }
+
+    /** The columns before the first lane. */
+    int indent() {
+        return numberColumns + timeColumns + 5;
+    }
+
+    List<Span> lead(Moment moment, Tone tone) {
+        return List.of(
+                new Span(tone, padded(Integer.toString(moment.number()), numberColumns)),
+                new Span(tone, "  " + padded(time(moment), timeColumns) + "  "));
+    }
+
+    /** The column before the first lane, which flags a broken claim. */
+    static Span margin(Moment moment) {
+        return moment.broken().isEmpty() ? Span.plain(" ") : Span.bad("✗");
+    }
+
+    Span mark(Mark mark, Moment moment) {
+        return new Span(moment.broken().isEmpty() ? tone(mark.sign()) : Tone.BAD, cell(mark.glyph()));
+    }
+
+    Span empty() {
+        return Span.plain(cell(' '));
+    }
+
+    /** A lane between the moment of that number and the next. */
+    Span line(Lane lane, int number) {
+        Optional<State> state = timeline.state(lane, number);
+        if (state.isEmpty()) {
+            return empty();
+        }
+        if (timeline.isTroubled(lane, number)) {
+            return Span.bad(cell('╏'));
+        }
+        return switch (state.get()) {
+            case LEADS -> Span.strong(cell('┃'));
+            case HOLDS -> Span.good(cell('┃'));
+            case SERVES, RUNS -> Span.plain(cell('│'));
+            case IS_THERE -> Span.faint(cell('│'));
+            case LOOKS, WAITS, SILENT -> Span.warning(cell('┊'));
+            case PAUSED, ISOLATED -> Span.warning(cell('╎'));
+            case DOWN, GONE -> empty();
+        };
+    }
+
+    private String cell(char glyph) {
+        return glyph + " ".repeat(pitch - 1);
+    }
+
+    private static Tone tone(Sign sign) {
+        return switch (sign) {
+            case LEADS -> Tone.STRONG;
+            case VOTES, SESSION, SEALED, TYPED -> Tone.CODE;
+            case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> Tone.GOOD;
+            case DOWN, FAULT, GONE, UNPROVED, LOST -> Tone.BAD;
+            case LOOKS, SILENT, PAUSED, ISOLATED, REFUSED, UNKNOWN, WAITS -> Tone.WARNING;
+            case SEEN -> Tone.FAINT;
+            default -> Tone.PLAIN;
+        };
+    }
+
+    private String time(Moment moment) {
+        return LanePage.seconds(timeline.since(moment));
+    }
+
+    private static String padded(String text, int columns) {
+        return " ".repeat(Math.max(0, columns - text.length())) + text;
+    }
+}

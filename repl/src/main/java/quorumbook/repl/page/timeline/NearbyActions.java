@@ -1,0 +1,39 @@
+package quorumbook.repl.page.timeline;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Names the kills, stops and starts next to an excerpt of a timeline. They often explain what the excerpt shows. */
+final class NearbyActions {
+    private static final int NAMED = 3;
+
+    private NearbyActions() {}
+
+    /** For the excerpt from moment {@code first} to moment {@code last}; empty if it has all the actions. */
+    static Page outside(Timeline timeline, int first, int last) {
+        List<SummaryRow> actions = Grouping.rows(timeline).stream()
+                .filter(row -> !Ranking.serverActions(row.first()).isEmpty())
+                .toList();
+        List<SummaryRow> earlier =
+                actions.stream().filter(row -> row.first().number() < first).toList();
+        List<SummaryRow> later =
+                actions.stream().filter(row -> row.lastNumber() > last).toList();
+        int skipped = Math.max(0, earlier.size() - NAMED);
+        int shown = Math.min(later.size(), NAMED);
+        return line("Earlier: ", earlier.subList(skipped, earlier.size()), skipped)
+                .then(line("Later: ", later.subList(0, shown), later.size() - shown));
+    }
+
+    private static Page line(String label, List<SummaryRow> rows, int others) {
+        if (rows.isEmpty()) {
+            return Page.empty();
+        }
+        String actions = rows.stream()
+                .map(row -> row.words() + " (" + row.first().number() + ")")
+                .collect(joining("; "));
+        return Page.of(Span.faint(label), Span.plain(actions), Span.faint(others == 0 ? "" : "; " + others + " more"));
+    }
+}

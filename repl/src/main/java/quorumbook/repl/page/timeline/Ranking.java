@@ -1,0 +1,129 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.history.Event;
+
+/** Decides how important each moment of a timeline is, whether or not a check broke there. */
+final class Ranking {
+    private static final Set<String> SERVER_VERBS =
+            Set.of("started", "restarted", "stopped", "killed", "paused", "resumed", "isolated", "rejoined");
+    private static final Set<Sign> FAILURES = Set.of(Sign.DOWN, Sign.PAUSED, Sign.ISOLATED, Sign.FAULT);
+
+    private final int lastElectionFrom;
+    private final Set<Integer> openingVotes = new HashSet<>();
+
+    Ranking(List<Moment> moments) {
+        this.lastElectionFrom = lastElectionFrom(moments);
+        Set<Lane> voters = new HashSet<>();
+        for (Moment moment : moments.subList(lastElectionFrom, moments.size())) {
+            if (moment.sign() == Sign.VOTES && voters.add(moment.marks().get(0).lane())) {
+                openingVotes.add(moment.number());
+            }
+        }
+    }
+
+    /** The index of the last failure that was followed by votes. Failures without a new leader between them count as one. */
+    private static int lastElectionFrom(List<Moment> moments) {
+        int from = 0;
+        int lastFailure = 0;
+        boolean hasLeader = false;
+        for (int index = 0; index < moments.size(); index++) {
+            Sign sign = moments.get(index).sign();
+            if (hasNewLeader(moments.get(index))) {
+                hasLeader = true;
+            } else if (hasLeader && FAILURES.contains(sign)) {
+                lastFailure = index;
+                hasLeader = false;
+            } else if (sign == Sign.VOTES) {
+                from = lastFailure;
+            }
+        }
+        return from;
+    }
+
+    Importance of(Moment moment) {
+        Event event = moment.events().get(0);
+        if (!serverActions(moment).isEmpty() || isDeath(moment)) {
+            return Importance.SERVER_ACTION;
+        }
+        if (hasNewLeader(moment)) {
+            return Importance.LEADER;
+        }
+        if (moment.operations() > 0) {
+            return Importance.OPERATIONS;
+        }
+        return event instanceof Event.Observed ? Importance.ROLE : bySign(moment, event);
+    }
+
+    private Importance bySign(Moment moment, Event event) {
+        return switch (moment.sign()) {
+            case VOTES -> vote(moment);
+            case SEALED -> Importance.PREDICTION;
+            case LOST -> Importance.DATA_LOSS;
+            case FAULT, UNPROVED -> Importance.FAULT;
+            case HEALED -> Importance.HEALED;
+            case TYPED -> isCommand(event) ? Importance.DETAIL : Importance.TYPED;
+            case ACQUIRED -> Importance.ACQUISITION;
+            case GONE, REFUSED, UNKNOWN -> Importance.CLIENT_FAILURE;
+            case CREATED, DELETED -> Importance.DATA;
+            case ASKS -> Importance.DETAIL;
+            case SEEN -> observation(event);
+            default -> Importance.CLIENT;
+        };
+    }
+
+    private Importance vote(Moment moment) {
+        if (moment.number() <= lastElectionFrom) {
+            return Importance.EARLIER_VOTE;
+        }
+        return openingVotes.contains(moment.number()) ? Importance.OPENING_VOTE : Importance.CHANGED_VOTE;
+    }
+
+    private static Importance observation(Event event) {
+        if (event instanceof Event.Phase) {
+            return Importance.PHASE;
+        }
+        if (event instanceof Event.PartitionSeen || event instanceof Event.LogSeen) {
+            return Importance.DATA;
+        }
+        return event instanceof Event.Awaited ? Importance.CLIENT : Importance.DETAIL;
+    }
+
+    private static boolean hasNewLeader(Moment moment) {
+        return moment.marks().stream().anyMatch(mark -> mark.sign() == Sign.LEADS);
+    }
+
+    private static boolean isCommand(Event event) {
+        return event instanceof Event.Noted typed && typed.value().matches("(?s)/[a-z].*");
+    }
+
+    private static boolean isDeath(Moment moment) {
+        return moment.events().get(0) instanceof Event.Observed observed
+                && observed.observation().servers().stream()
+                        .filter(server -> server.condition() == Condition.DIED)
+                        .anyMatch(
+                                server -> moment.markIn(Lane.of(server.node())).isPresent());
+    }
+
+    /** What the learner or a trial did to server processes in this moment. Faults of client connections do not count. */
+    static List<Proof> serverActions(Moment moment) {
+        Event event = moment.events().get(0);
+        if (event instanceof Event.Done done) {
+            return List.of(done.proof());
+        }
+        if (event instanceof Event.Inflicted inflicted) {
+            return onServers(inflicted.proofs());
+        }
+        return event instanceof Event.Healed healed ? onServers(healed.proofs()) : List.of();
+    }
+
+    private static List<Proof> onServers(List<Proof> proofs) {
+        return proofs.stream()
+                .filter(proof -> SERVER_VERBS.contains(proof.verb()))
+                .toList();
+    }
+}

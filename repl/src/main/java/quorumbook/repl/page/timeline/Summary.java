@@ -1,0 +1,78 @@
+package quorumbook.repl.page.timeline;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * The key moments of a timeline: its most important rows, and what was left out for them.
+ *
+ * @param ranked all rows, most important first; among equals the later row comes first
+ * @param size how many of them are shown
+ */
+record Summary(List<SummaryRow> ranked, int size) {
+    /** An exercise that only takes notes has few key moments, so details fill a summary up to this size. */
+    private static final int FEWEST_ROWS = 12;
+
+    private static final int LINE = 80;
+    private static final Comparator<SummaryRow> BY_TIME =
+            Comparator.comparingInt(row -> row.first().number());
+
+    /** All key moments, however many there are. */
+    static Summary of(Timeline timeline) {
+        Summary all = new Summary(
+                Grouping.rows(timeline).stream()
+                        .sorted(Comparator.comparing(SummaryRow::importance).thenComparing(BY_TIME.reversed()))
+                        .toList(),
+                0);
+        return all.withSize(Math.max(FEWEST_ROWS, all.rowsOfAtLeast(Importance.ROLE)));
+    }
+
+    Summary withSize(int rows) {
+        return new Summary(ranked, Math.min(rows, ranked.size()));
+    }
+
+    int rowsOfAtLeast(Importance importance) {
+        return (int) ranked.stream()
+                .filter(row -> row.importance().isAtLeast(importance))
+                .count();
+    }
+
+    /** The rows that are shown, in the order of time. */
+    List<SummaryRow> rows() {
+        return ranked.subList(0, size).stream().sorted(BY_TIME).toList();
+    }
+
+    /** Such as {@code 21 of 75 moments. Left out: 9 votes, 45 details.} It names the most important omissions. */
+    String coverage() {
+        List<SummaryRow> omitted = ranked.subList(size, ranked.size());
+        int all = moments(ranked);
+        if (omitted.isEmpty()) {
+            return all == 1 ? "1 moment." : "All " + all + " moments.";
+        }
+        Collection<List<SummaryRow>> kinds = omitted.stream()
+                .collect(groupingBy(row -> row.importance().plural(), LinkedHashMap::new, toList()))
+                .values();
+        String start = (all - moments(omitted)) + " of " + all + " moments. Left out: ";
+        String sentence = start + named(kinds, 3);
+        return sentence.length() <= LINE ? sentence : start + named(kinds, 2);
+    }
+
+    private static String named(Collection<List<SummaryRow>> kinds, int count) {
+        int others = kinds.stream().skip(count).mapToInt(Summary::moments).sum();
+        return kinds.stream()
+                        .limit(count)
+                        .map(rows -> rows.get(0).importance().counted(moments(rows)))
+                        .collect(joining(", "))
+                + (others == 0 ? "." : ", " + others + " more.");
+    }
+
+    private static int moments(List<SummaryRow> rows) {
+        return rows.stream().mapToInt(row -> row.moments().size()).sum();
+    }
+}

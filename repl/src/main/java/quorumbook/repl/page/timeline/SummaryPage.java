@@ -1,0 +1,160 @@
+package quorumbook.repl.page.timeline;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Part;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.look.Columns;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+
+/**
+ * The key moments of a timeline on one screen of 80 by 24. Each server has a column. Everybody else shares the last one,
+ * because a row's text names who acted.
+ */
+public final class SummaryPage {
+    private static final int COLUMNS = 80;
+    /** The typed command, the next prompt and the status line take the other three. */
+    private static final int ROWS = 21;
+
+    private static final int NARROWEST_TEXT = 24;
+    private static final int CLAIMS_NAMED = 2;
+    private static final List<Look> LOOKS = List.of(
+            new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS),
+            new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS));
+
+    private final List<NodeId> servers;
+    private final LaneCells cells;
+    private final int pitch;
+
+    private SummaryPage(Timeline timeline) {
+        this.servers = timeline.lanes().stream()
+                .filter(lane -> lane.kind() == Lane.Kind.SERVER)
+                .flatMap(lane -> NodeId.parse(lane.name()).stream())
+                .toList();
+        this.pitch = servers.stream().allMatch(server -> server.number() < 10) ? 2 : 3;
+        this.cells = new LaneCells(timeline, pitch);
+    }
+
+    /** The whole timeline if it fits on one screen, otherwise as many key moments as fit. */
+    public static Page of(Timeline timeline) {
+        if (timeline.moments().size() <= ROWS) {
+            Page whole = LanePage.of(timeline);
+            if (fits(whole)) {
+                return whole;
+            }
+        }
+        SummaryPage writer = new SummaryPage(timeline);
+        Summary summary = Summary.of(timeline);
+        for (int size = Math.min(ROWS, summary.size()); size > 1; size--) {
+            Page page = writer.page(summary.withSize(size));
+            if (fits(page)) {
+                return page;
+            }
+        }
+        return writer.page(summary.withSize(1));
+    }
+
+    private static boolean fits(Page page) {
+        return LOOKS.stream()
+                .allMatch(look -> new PageWriter(look).rows(page, COLUMNS).size() <= ROWS);
+    }
+
+    private Page page(Summary summary) {
+        List<Part.LaneRow> rows = new ArrayList<>(header());
+        List<String> lastClaims = List.of();
+        for (SummaryRow row : summary.rows()) {
+            List<Span> text = new ArrayList<>(List.of(words(row)));
+            if (!row.broken().isEmpty() && !row.broken().equals(lastClaims)) {
+                lastClaims = row.broken();
+                text.addAll(claims(lastClaims));
+            }
+            rows.add(new Part.LaneRow(cells.lead(row.first(), Tone.FAINT), picture(row), below(row), text));
+        }
+        return Page.writing()
+                .lanes(rows)
+                .line(Span.faint(summary.coverage()))
+                .line(
+                        Span.code("/timeline N"),
+                        Span.faint(" shows the details around moment N, and "),
+                        Span.code("/timeline --all"),
+                        Span.faint(" everything."))
+                .done();
+    }
+
+    /** One line for each kind of server, such as {@code zk 1 2 3}, with each number above its column. */
+    private List<Part.LaneRow> header() {
+        List<Part.LaneRow> rows = new ArrayList<>();
+        int column = 0;
+        for (NodeId.Kind kind : servers.stream().map(NodeId::kind).distinct().toList()) {
+            List<NodeId> ofKind =
+                    servers.stream().filter(server -> server.kind() == kind).toList();
+            String name = kind.name().toLowerCase(Locale.ROOT) + " ";
+            String numbers = ofKind.stream()
+                    .map(server -> ("%-" + pitch + "s").formatted(server.number()))
+                    .collect(joining());
+            String indent = " ".repeat(cells.indent() + column * pitch - name.length());
+            column += ofKind.size();
+            List<Span> picture = List.of(
+                    Span.strong(indent + name + numbers),
+                    Span.faint(column == servers.size() ? "you and the clients" : ""));
+            rows.add(new Part.LaneRow(List.of(), picture, List.of(), List.of()));
+        }
+        return rows;
+    }
+
+    private List<Span> picture(SummaryRow row) {
+        List<Span> picture = new ArrayList<>(List.of(LaneCells.margin(row.first())));
+        for (NodeId server : servers) {
+            Lane lane = Lane.of(server);
+            picture.add(row.markIn(lane)
+                    .map(mark -> cells.mark(mark, row.first()))
+                    .orElseGet(() -> cells.line(lane, row.first().number() - 1)));
+        }
+        Optional<Mark> other = row.marks().stream()
+                .filter(mark -> mark.lane().kind() != Lane.Kind.SERVER)
+                .findFirst();
+        picture.add(other.map(mark -> cells.mark(mark, row.first())).orElseGet(cells::empty));
+        return picture;
+    }
+
+    private List<Span> below(SummaryRow row) {
+        List<Span> below = new ArrayList<>(List.of(Span.plain(" ")));
+        servers.forEach(server -> below.add(cells.line(Lane.of(server), row.lastNumber())));
+        below.add(cells.empty());
+        return below;
+    }
+
+    /** Most rows get one line. Those whose end must not be cut off get two. */
+    private Span words(SummaryRow row) {
+        boolean mayWrap = !row.broken().isEmpty()
+                || row.importance() == Importance.SERVER_ACTION
+                || row.importance() == Importance.DATA_LOSS;
+        String words = cut(row.words(), mayWrap ? 2 : 1);
+        return row.importance() == Importance.PHASE ? Span.faint(words) : Span.plain(words);
+    }
+
+    private List<Span> claims(List<String> claims) {
+        int unnamed = claims.size() - CLAIMS_NAMED;
+        return Stream.concat(
+                        claims.stream().limit(CLAIMS_NAMED).map(claim -> cut("Broken here: " + claim, 2)),
+                        unnamed > 0 ? Stream.of("and " + unnamed + " more") : Stream.empty())
+                .map(line -> Span.bad("\n" + line))
+                .toList();
+    }
+
+    private String cut(String text, int lines) {
+        int room = Math.max(NARROWEST_TEXT, COLUMNS - cells.indent() - pitch * (servers.size() + 1));
+        // Wrapping at a space leaves the end of the first line empty.
+        int columns = lines == 1 ? room : lines * room - NARROWEST_TEXT / 2;
+        return Columns.cut(text.replaceAll("\\s+", " "), columns, "…");
+    }
+}

@@ -1,0 +1,98 @@
+package quorumbook.repl.page.timeline;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.history.Event;
+
+/**
+ * One row of a summary: a moment, or several similar ones such as the starts of three servers.
+ *
+ * @param moments in the order of time; the same claims broke in all of them
+ */
+record SummaryRow(List<Moment> moments, Importance importance) {
+    SummaryRow {
+        moments = List.copyOf(moments);
+    }
+
+    /** The moment whose number and time the row shows. */
+    Moment first() {
+        return moments.get(0);
+    }
+
+    List<String> broken() {
+        return first().broken();
+    }
+
+    List<Mark> marks() {
+        return moments.stream().flatMap(moment -> moment.marks().stream()).toList();
+    }
+
+    Optional<Mark> markIn(Lane lane) {
+        return moments.stream().flatMap(moment -> moment.markIn(lane).stream()).findFirst();
+    }
+
+    /** The number of the moment whose states are drawn below the row. Operations may go on during the following rows. */
+    int lastNumber() {
+        return (first().operations() > 0 ? first() : moments.get(moments.size() - 1)).number();
+    }
+
+    /** What happened, without evidence such as process ids. */
+    String words() {
+        Event event = first().events().get(0);
+        int operations = moments.stream().mapToInt(Moment::operations).sum();
+        if (operations > 1) {
+            return operations + " operations " + outcome() + ": "
+                    + marks().stream()
+                            .map(mark -> mark.lane().name())
+                            .distinct()
+                            .collect(joining(", "));
+        }
+        if (event instanceof Event.Inflicted) {
+            return moments.stream()
+                    .flatMap(moment -> moment.events().stream())
+                    .filter(Event.Inflicted.class::isInstance)
+                    .map(each -> ((Event.Inflicted) each).fault())
+                    .collect(joining(", "));
+        }
+        if (!Ranking.serverActions(first()).isEmpty()) {
+            return serverActions();
+        }
+        if (event instanceof Event.Healed healed) {
+            return "healed: " + healed.fault();
+        }
+        if (event instanceof Event.Observed) {
+            // A long row is cut, so the leader and the servers that are down come first.
+            return marks().stream()
+                    .sorted(Comparator.comparing(mark -> mark.sign() != Sign.LEADS && mark.sign() != Sign.DOWN))
+                    .map(Mark::words)
+                    .collect(joining("; "));
+        }
+        return event instanceof Event.Voted vote ? Servers.vote(vote) : first().words();
+    }
+
+    private String outcome() {
+        return first().sign() == Sign.UNKNOWN
+                ? "with unknown outcome"
+                : first().sign().words();
+    }
+
+    private String serverActions() {
+        return moments.stream()
+                .flatMap(moment -> Ranking.serverActions(moment).stream())
+                .collect(groupingBy(
+                        Proof::verb,
+                        LinkedHashMap::new,
+                        mapping(proof -> proof.node().toString(), joining(", "))))
+                .entrySet()
+                .stream()
+                .map(servers -> servers.getValue() + " " + servers.getKey())
+                .collect(joining("; "));
+    }
+}

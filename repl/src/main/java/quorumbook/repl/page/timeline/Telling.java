@@ -1,0 +1,182 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.invariant.SentRecords;
+
+/** Goes through events in the order of time, and tells each of them in a moment. */
+final class Telling {
+    /** For each verb of a proof, the verbs whose effect it ends. */
+    private static final Map<String, Set<String>> UNDOES = Map.of(
+            "started",
+            Set.of("killed", "stopped", "paused"),
+            "restarted",
+            Set.of("paused"),
+            "resumed",
+            Set.of("paused"),
+            "rejoined",
+            Set.of("isolated"));
+
+    private final History history;
+    private final List<Break> breaks;
+    private final List<Moment> moments = new ArrayList<>();
+    private final Stretches stretches = new Stretches();
+    private final Servers servers = new Servers(stretches);
+    private final Clients clients;
+    private final Map<String, Trouble> open = new HashMap<>();
+    private final Map<String, List<Proof>> proofs = new HashMap<>();
+    private final List<Trouble> troubles = new ArrayList<>();
+
+    /** @param history in the order of time */
+    Telling(History history, List<Break> breaks) {
+        this.history = history;
+        this.breaks = breaks;
+        this.clients = new Clients(history.events(), stretches);
+    }
+
+    void tell() {
+        for (int index = 0; index < history.events().size(); index++) {
+            Event event = history.events().get(index);
+            if (clients.isToldAtItsEnd(index)) {
+                continue;
+            }
+            tell(event);
+        }
+        stretches.at(moments.size() + 1);
+        open.values().forEach(each -> troubles.add(until(each, moments.size() + 1)));
+    }
+
+    private void tell(Event event) {
+        stretches.at(moments.size() + 1);
+        List<Mark> marks = marks(event);
+        if (marks.isEmpty() && !moments.isEmpty()) {
+            addToLast(event);
+            return;
+        }
+        List<Mark> shown = marks.isEmpty() ? List.of(Looks.nothingNew()) : marks;
+        shown.forEach(mark -> stretches.touch(mark.lane()));
+        List<Event> told = clients.told(event);
+        moments.add(new Moment(moments.size() + 1, event.at(), shown, told, broken(told)));
+    }
+
+    /** A look that found what was known already says nothing of its own. */
+    private void addToLast(Event event) {
+        Moment last = moments.remove(moments.size() - 1);
+        List<Event> told = new ArrayList<>(last.events());
+        told.add(event);
+        moments.add(new Moment(last.number(), last.at(), last.marks(), told, broken(told)));
+    }
+
+    List<Moment> moments() {
+        return moments;
+    }
+
+    List<Stretch> stretches() {
+        return stretches.all();
+    }
+
+    List<Trouble> troubles() {
+        return troubles;
+    }
+
+    private List<String> broken(List<Event> told) {
+        return breaks.stream()
+                .filter(each -> each.events().stream().anyMatch(told::contains))
+                .map(Break::claim)
+                .distinct()
+                .toList();
+    }
+
+    private List<Mark> marks(Event event) {
+        if (event instanceof Event.Inflicted inflicted) {
+            return List.copyOf(inflicted(inflicted));
+        }
+        if (event instanceof Event.Healed healed) {
+            return healed(healed);
+        }
+        if (event instanceof Event.Done done) {
+            endFaultsUndoneBy(done.proof());
+        }
+        if (event instanceof Event.LogSeen log) {
+            return List.of(Looks.read(log, lost(log)));
+        }
+        return servers.marks(event).or(() -> clients.marks(event)).orElseGet(() -> List.of(Looks.mark(event)));
+    }
+
+    /** How many records were not there any more, of those that this trial had seen acknowledged. */
+    private int lost(Event.LogSeen log) {
+        History until = history.part(0, history.events().indexOf(log) + 1);
+        return SentRecords.of(until.sinceLast(History.TRIAL).orElse(until), log.topic())
+                .map(sent -> sent.lost().size())
+                .orElse(0);
+    }
+
+    private List<Mark> inflicted(Event.Inflicted event) {
+        int number = moments.size() + 1;
+        Set<Lane> lanes =
+                event.proofs().stream().map(proof -> Lane.of(proof.node())).collect(Collectors.toSet());
+        open.put(event.fault(), new Trouble(event.fault(), lanes, number, number));
+        proofs.put(event.fault(), event.proofs());
+        event.proofs().forEach(servers::follow);
+        return marks(lanes, Sign.FAULT, event.fault() + evidence(event.proofs()));
+    }
+
+    private List<Mark> healed(Event.Healed event) {
+        Set<Lane> lanes = end(event.fault())
+                .map(Trouble::lanes)
+                .orElseGet(() -> event.proofs().stream()
+                        .map(proof -> Lane.of(proof.node()))
+                        .collect(Collectors.toSet()));
+        event.proofs().forEach(servers::follow);
+        return marks(lanes, Sign.HEALED, "healed: " + event.fault() + evidence(event.proofs()));
+    }
+
+    /** A lab may leave a server crashed or paused for the learner to bring back. The history then has no healing. */
+    private void endFaultsUndoneBy(Proof done) {
+        Set<String> undone = UNDOES.getOrDefault(done.verb(), Set.of());
+        for (String fault : List.copyOf(open.keySet())) {
+            List<Proof> causes = proofs.getOrDefault(fault, List.of());
+            if (!causes.isEmpty()
+                    && causes.stream()
+                            .allMatch(cause -> cause.node().equals(done.node()) && undone.contains(cause.verb()))) {
+                end(fault);
+            }
+        }
+    }
+
+    private Optional<Trouble> end(String fault) {
+        Optional<Trouble> over = Optional.ofNullable(open.remove(fault));
+        over.ifPresent(trouble -> troubles.add(until(trouble, moments.size() + 1)));
+        return over;
+    }
+
+    /** The same fault at several servers is said once. */
+    private static List<Mark> marks(Set<Lane> lanes, Sign sign, String words) {
+        if (lanes.isEmpty()) {
+            return List.of(Mark.of(Lane.WORKBOOK, sign, words));
+        }
+        List<Mark> marks = new ArrayList<>();
+        lanes.stream().sorted().forEach(lane -> marks.add(Mark.of(lane, sign, marks.isEmpty() ? words : "")));
+        return marks;
+    }
+
+    private static Trouble until(Trouble trouble, int number) {
+        return new Trouble(trouble.words(), trouble.lanes(), trouble.from(), number);
+    }
+
+    static String evidence(List<Proof> proofs) {
+        return proofs.stream()
+                .map(proof -> proof.evidence().get(0))
+                .reduce((one, other) -> one + "; " + other)
+                .map(evidence -> " (" + evidence + ")")
+                .orElse("");
+    }
+}

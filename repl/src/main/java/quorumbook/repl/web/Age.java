@@ -1,4 +1,0 @@
-package quorumbook.repl.web;
-
-/** The age of an observation, in words. */
-public record Age(String text, boolean stale) {}

@@ -1,8 +1,0 @@
-package quorumbook.repl.web;
-
-/**
- * The offset that a consumer group has committed.
- *
- * @param partition as in {@code orders-0}
- */
-record GroupOffset(String group, String partition, long committed) {}

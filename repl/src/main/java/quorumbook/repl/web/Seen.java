@@ -1,6 +1,0 @@
-package quorumbook.repl.web;
-
-import java.time.Instant;
-
-/** A value, and when it was last observed. */
-record Seen<T>(T value, Instant at) {}

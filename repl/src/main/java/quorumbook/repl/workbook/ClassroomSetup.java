@@ -1,0 +1,26 @@
+package quorumbook.repl.workbook;
+
+import java.util.Optional;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.learner.ClassroomLink;
+import quorumbook.repl.page.Screen;
+
+/** Creates a desk's link to a class, with the progress of earlier starts. */
+final class ClassroomSetup {
+    private ClassroomSetup() {}
+
+    static ClassroomLink link(Book book, Optional<Journal> journal, Standing standing, Screen screen) {
+        ClassroomLink link = new ClassroomLink(
+                journal.map(each -> each.beside("classes.json")),
+                screen,
+                id -> LessonId.parse(id)
+                        .filter(book.syllabus().lessons()::contains)
+                        .isPresent());
+        for (LessonId id : book.syllabus().lessons()) {
+            standing.lesson(id.toString())
+                    .ifPresent(was ->
+                            link.progress().restore(id, was.mark() == Standing.Mark.PASSED, was.tries(), was.hints()));
+        }
+        return link;
+    }
+}

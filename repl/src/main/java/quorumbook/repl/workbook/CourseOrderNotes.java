@@ -1,0 +1,46 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Syllabus;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/**
+ * What to tell a learner whose progress does not follow the syllabus, because lessons were added or reordered after they
+ * began. Moving on always opens the next lesson of the syllabus, so without these notes they would miss some lessons and
+ * repeat others.
+ */
+record CourseOrderNotes(Syllabus syllabus, Standing standing) {
+    /** Names the earlier lessons of the track that were never opened. Only at the end of a chapter, so as not to nag. */
+    Page onLeaving(LessonId id) {
+        String missed = syllabus.tracks().stream()
+                .filter(track -> track.chapters().stream().anyMatch(chapter -> endsWith(chapter, id)))
+                .flatMap(track -> track.lessons().stream().takeWhile(each -> !each.equals(id)))
+                .filter(each -> standing.lesson(each.toString()).isEmpty())
+                .map(syllabus::shortName)
+                .collect(Collectors.joining(", "));
+        return missed.isEmpty()
+                ? Page.empty()
+                : note("Earlier lessons that you have not opened yet: " + missed + ". /goto NAME opens one.");
+    }
+
+    Page onEntering(LessonId id) {
+        boolean solved = standing.lesson(id.toString())
+                .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
+                .isPresent();
+        return solved
+                ? note("You have already solved this exercise. /skip moves on, and it stays solved.")
+                : Page.empty();
+    }
+
+    private static boolean endsWith(Syllabus.Chapter chapter, LessonId id) {
+        List<LessonId> lessons = chapter.lessons();
+        return lessons.get(lessons.size() - 1).equals(id);
+    }
+
+    private static Page note(String text) {
+        return Page.writing().line(Span.plain(text)).gap().done();
+    }
+}

@@ -1,0 +1,42 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.Lab;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.JavaLevel;
+import quorumbook.repl.engine.Problem;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Warns of Java that works on the learner's JDK and that the grader's older Java would refuse. */
+public final class GraderLevel {
+    private GraderLevel() {}
+
+    /** Empty if there is no such line. */
+    public static Page warning(Book book, LessonId exercise, String submission) {
+        Lab lab = book.lab(exercise).orElseThrow();
+        int level = book.syllabus().javaLevel();
+        Connections cluster = new Connections(address(lab, NodeId.Kind.ZK), address(lab, NodeId.Kind.KAFKA), Map.of());
+        List<Problem> refused = JavaLevel.refusals(submission, level, ClassPaths.learner(), cluster);
+        if (refused.isEmpty()) {
+            return Page.empty();
+        }
+        Page.Writing page = Page.writing()
+                .line(Span.warning(
+                        "%s is graded with Java %d, which refuses these lines. Change them before you hand in:"
+                                .formatted(exercise, level)));
+        for (Problem problem : refused) {
+            page.indented(2, Span.code("  " + problem.lineText().strip()))
+                    .indented(4, Span.plain("    " + Problem.inAClause(List.of(problem))));
+        }
+        return page.done();
+    }
+
+    /** Nothing connects; it only matters whether the lab has such servers. */
+    private static String address(Lab lab, NodeId.Kind kind) {
+        return lab.cluster().nodes().stream().anyMatch(node -> node.id().kind() == kind) ? kind.name() : "";
+    }
+}

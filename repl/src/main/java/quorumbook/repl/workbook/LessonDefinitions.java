@@ -1,0 +1,103 @@
+package quorumbook.repl.workbook;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.file.WholeFile;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+
+/**
+ * The imports, methods, types and variables that the learner has defined in each lesson. They are stored as
+ * {@code TRACK/NAME.jsh}, and defined again when the lesson is next used, also after a restart.
+ */
+public final class LessonDefinitions {
+    private final Optional<Path> folder;
+    private final Languages languages;
+    private final Screen screen;
+    private final Map<LessonId, List<String>> byLesson = new HashMap<>();
+
+    /** The lesson whose definitions are known to be in the Java session. */
+    private Optional<LessonId> restored = Optional.empty();
+
+    private boolean hasWarned;
+
+    /** @param folder empty if nothing is to be stored */
+    LessonDefinitions(Optional<Path> folder, Languages languages, Screen screen) {
+        this.folder = folder;
+        this.languages = languages;
+        this.screen = screen;
+    }
+
+    /** Whether the lesson has definitions that {@link #restore} has yet to look at. */
+    boolean areWaiting(LessonId lesson) {
+        return !restored.equals(Optional.of(lesson))
+                && (byLesson.containsKey(lesson)
+                        || file(lesson).filter(Files::exists).isPresent());
+    }
+
+    /** Defines those that the session lacks, or that another lesson has replaced. */
+    void restore(LessonId lesson) {
+        if (areWaiting(lesson)) {
+            List<String> known = languages.definitions();
+            List<String> own = of(lesson);
+            own.stream().filter(each -> !known.contains(each)).forEach(languages::define);
+        }
+        restored = Optional.of(lesson);
+    }
+
+    List<String> of(LessonId lesson) {
+        if (!byLesson.containsKey(lesson) && file(lesson).filter(Files::exists).isPresent()) {
+            try {
+                String text = StoredFile.text(file(lesson).orElseThrow());
+                byLesson.put(lesson, new InputReader(languages::isUnfinished).split(text));
+            } catch (IOException e) {
+                warn("Your Java definitions of this lesson cannot be read (%s).".formatted(e));
+            }
+        }
+        return byLesson.getOrDefault(lesson, List.of());
+    }
+
+    /** Takes note of what an input has defined, and forgets what it has replaced. */
+    void update(LessonId lesson, String java) {
+        List<String> before = of(lesson);
+        List<String> now = languages.definitions().stream()
+                .filter(each -> before.contains(each) || isWrittenIn(java, each))
+                .toList();
+        if (now.equals(before)) {
+            return;
+        }
+        byLesson.put(lesson, now);
+        try {
+            if (folder.isPresent()) {
+                WholeFile.write(file(lesson).orElseThrow(), InputReader.write(now));
+            }
+        } catch (IOException e) {
+            warn("Your Java definitions cannot be stored (%s). They last until you leave.".formatted(e.getMessage()));
+        }
+    }
+
+    /** The compiler adds a missing semicolon to a definition's source. */
+    public static boolean isWrittenIn(String java, String definition) {
+        return java.contains(definition.endsWith(";") ? definition.substring(0, definition.length() - 1) : definition);
+    }
+
+    private void warn(String sentence) {
+        if (!hasWarned) {
+            hasWarned = true;
+            screen.happened(Page.of(Span.warning(sentence)));
+        }
+    }
+
+    private Optional<Path> file(LessonId lesson) {
+        return folder.map(root -> root.resolve(lesson.track()).resolve(lesson.name() + ".jsh"));
+    }
+}

@@ -1,0 +1,53 @@
+package quorumbook.repl.workbook;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.file.WholeFile;
+
+/** The submission with which each exercise passed last: a file for each, so that it can be handed in at any time. */
+public final class Solutions {
+    private final Optional<Path> folder;
+    /** What is in no file: there is no folder, or it could not be written. */
+    private final Map<LessonId, String> unwritten = new HashMap<>();
+
+    private Solutions(Optional<Path> folder) {
+        this.folder = folder;
+    }
+
+    /** Those in that folder, which need not exist; without one they are remembered as long as this lives. */
+    static Solutions in(Optional<Path> folder) {
+        return new Solutions(folder);
+    }
+
+    /**
+     * Takes the place of the one before.
+     *
+     * @throws IOException if it could not be written: it is remembered, and written with the next
+     */
+    public void keep(LessonId exercise, String submission) throws IOException {
+        unwritten.put(exercise, submission);
+        if (folder.isPresent()) {
+            for (Map.Entry<LessonId, String> each : Map.copyOf(unwritten).entrySet()) {
+                WholeFile.writeDurably(file(folder.get(), each.getKey()), each.getValue());
+                unwritten.remove(each.getKey());
+            }
+        }
+    }
+
+    /** Empty if the exercise has not passed. */
+    public Optional<String> of(LessonId exercise) throws IOException {
+        Optional<String> remembered = Optional.ofNullable(unwritten.get(exercise));
+        Optional<Path> file = folder.map(each -> file(each, exercise)).filter(Files::exists);
+        return remembered.isPresent() || file.isEmpty() ? remembered : Optional.of(StoredFile.text(file.get()));
+    }
+
+    private static Path file(Path folder, LessonId exercise) {
+        return folder.resolve(exercise.track()).resolve(exercise.name() + ".jsh");
+    }
+}

@@ -1,0 +1,189 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.page.Suggestion;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Vocabulary;
+
+/** Ways to go on from the cursor: commands and what they take, given values, and what the three languages know. */
+final class Completing {
+    /** A given value's name that is being typed, {@code $ro} or <code>${ro</code>, wherever in a word it begins. */
+    private static final Pattern NAME = Pattern.compile("\\$(\\{?)([A-Za-z][A-Za-z0-9]*)?$");
+
+    private static final Set<String> TAKE_A_TOPIC = Set.of("--topic", "--topic-list", "--input-topic");
+
+    private final Desk desk;
+
+    Completing(Desk desk) {
+        this.desk = desk;
+    }
+
+    List<Suggestion> of(String input, int cursor, Language language) {
+        String before = input.substring(0, cursor);
+        if (language == Language.COMMAND) {
+            return command(before);
+        }
+        int word = wordStart(before);
+        Matcher name = NAME.matcher(before);
+        if (language != Language.JAVA && name.find()) {
+            return given(name);
+        }
+        if (language == Language.ZK) {
+            return zk(before, word);
+        }
+        if (language == Language.KAFKA) {
+            return kafka(before, word);
+        }
+        if (language == Language.ZK_SERVER) {
+            return zkServer(before, word);
+        }
+        List<Suggestion> java = new ArrayList<>(vocabulary().java(input, cursor));
+        if (before.strip().length() <= 6
+                && word == before.length() - before.stripLeading().length()) {
+            vocabulary().tools().stream()
+                    .filter(tool -> tool.startsWith(before.strip()))
+                    .forEach(tool -> java.add(Suggestion.of(word, tool)));
+        }
+        return java;
+    }
+
+    private Vocabulary vocabulary() {
+        return desk.vocabulary();
+    }
+
+    private List<Suggestion> command(String before) {
+        int slash = before.indexOf('/');
+        int word = wordStart(before);
+        if (word <= slash) {
+            return Commands.beginningWith(before.substring(slash + 1)).stream()
+                    .map(command -> new Suggestion(slash, "/" + command.name(), true, "", command.about()))
+                    .toList();
+        }
+        Words typed = new Words(before.substring(slash + 1, word));
+        return Commands.find(typed.first())
+                .map(command -> command.choices(desk, new Words(typed.rest())))
+                .orElse(List.of())
+                .stream()
+                .filter(choice -> choice.startsWith(before.substring(word)))
+                .map(choice -> Suggestion.of(word, choice))
+                .toList();
+    }
+
+    private List<Suggestion> given(Matcher begun) {
+        String name = begun.group(2) == null ? "" : begun.group(2);
+        String end = begun.group(1).isEmpty() ? "" : "}";
+        return desk.given().values().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(name))
+                .map(entry -> new Suggestion(
+                        begun.start(),
+                        "$" + begun.group(1) + entry.getKey() + end,
+                        // A path may go on.
+                        !entry.getValue().startsWith("/"),
+                        "",
+                        entry.getValue()))
+                .toList();
+    }
+
+    private List<Suggestion> zk(String before, int word) {
+        List<String> typed = new Words(before.substring(0, word)).all();
+        String begun = before.substring(word);
+        if (typed.size() <= 1) {
+            return beginningWith(vocabulary().zkCommands().stream(), begun, word);
+        }
+        if (begun.startsWith("-")) {
+            return beginningWith(vocabulary().zkFlags(typed.get(1)).stream(), begun, word);
+        }
+        return paths(begun, word);
+    }
+
+    /** Asks for the children of the znode that is meant; what was typed for it, such as {@code $root}, stays. */
+    private List<Suggestion> paths(String begun, int word) {
+        int slash = begun.lastIndexOf('/');
+        if (slash < 0) {
+            return List.of();
+        }
+        String parent =
+                Submission.particular(begun.substring(0, slash), desk.given().values());
+        return vocabulary().children(parent.isEmpty() ? "/" : parent).stream()
+                .filter(child -> child.startsWith(begun.substring(slash + 1)))
+                .map(child -> new Suggestion(word, begun.substring(0, slash + 1) + child, false, "", ""))
+                .toList();
+    }
+
+    private List<Suggestion> zkServer(String before, int word) {
+        List<String> typed = new Words(before.substring(0, word)).all();
+        if (typed.isEmpty()) {
+            return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);
+        }
+        Stream<String> choices = typed.stream().anyMatch(ZkServerScript.ACTIONS::contains)
+                ? Nodes.names(desk).stream().filter(node -> node.startsWith("zk"))
+                : ZkServerScript.ACTIONS.stream();
+        return beginningWith(choices, before.substring(word), word);
+    }
+
+    private List<Suggestion> kafka(String before, int word) {
+        List<String> typed = new Words(before.substring(0, word)).all();
+        String begun = before.substring(word);
+        if (typed.isEmpty()) {
+            return beginningWith(vocabulary().tools().stream(), begun, word);
+        }
+        List<String> options = vocabulary().toolOptions(typed.get(0));
+        if (begun.startsWith("-")) {
+            return beginningWith(options.stream(), begun, word);
+        }
+        if (typed.get(typed.size() - 1).equals("--files")) {
+            return partitions(begun, word);
+        }
+        if (wantsTopic(typed)) {
+            return beginningWith(Topics.of(desk).stream(), begun, word);
+        }
+        // Some tools are told what to do by a word, once: kafka-metadata-quorum describe.
+        List<String> verbs =
+                options.stream().filter(option -> !option.startsWith("-")).toList();
+        boolean isValue = typed.get(typed.size() - 1).startsWith("-");
+        return isValue || typed.stream().anyMatch(verbs::contains)
+                ? List.of()
+                : beginningWith(verbs.stream(), begun, word);
+    }
+
+    /** For kafka-dump-log: first a broker, then a topic on it, up to the number of the partition. */
+    private List<Suggestion> partitions(String begun, int word) {
+        Stream<String> names = begun.contains("/")
+                ? Topics.of(desk).stream().map(topic -> begun.substring(0, begun.indexOf('/') + 1) + topic + "-")
+                : Nodes.names(desk).stream()
+                        .filter(node -> node.startsWith("kafka"))
+                        .map(node -> node + "/");
+        return names.filter(each -> each.startsWith(begun))
+                .map(each -> new Suggestion(word, each, false, "", ""))
+                .toList();
+    }
+
+    private static boolean wantsTopic(List<String> typed) {
+        String option = typed.get(typed.size() - 1);
+        int type = typed.lastIndexOf("--entity-type");
+        return TAKE_A_TOPIC.contains(option)
+                || option.equals("--entity-name")
+                        && type >= 0
+                        && typed.get(type + 1).equals("topics");
+    }
+
+    private static List<Suggestion> beginningWith(Stream<String> words, String begun, int from) {
+        return words.filter(each -> each.startsWith(begun))
+                .map(each -> Suggestion.of(from, each))
+                .toList();
+    }
+
+    static int wordStart(String before) {
+        int start = before.length();
+        while (start > 0 && !Character.isWhitespace(before.charAt(start - 1))) {
+            start--;
+        }
+        return start;
+    }
+}

@@ -1,0 +1,103 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.SideBySide;
+import quorumbook.labs.cluster.StandardPort;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Playground;
+
+/** Shows how to connect to the playground. {@link PlayMode} has opened it before this command runs. */
+final class PlayCommand implements Command {
+    private static final String ZOOKEEPER_CLIENT = """
+            var client = new ZooKeeper(
+                "%s", 10_000, event -> {});
+            """;
+    private static final String KAFKA_CLIENT = """
+            var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", "%s"),
+                new StringSerializer(), new StringSerializer());
+            """;
+
+    @Override
+    public String name() {
+        return "play";
+    }
+
+    @Override
+    public String usage() {
+        return "/play [zookeeper|kafka|both]";
+    }
+
+    @Override
+    public String about() {
+        return "open a cluster without an exercise";
+    }
+
+    @Override
+    public String more() {
+        return """
+                `--servers N` sets the number of ZooKeeper servers (default %d), and `--brokers N` the number of Kafka \
+                brokers (default %d), up to %d each. In the playground, `/play` alone shows the addresses again, and with \
+                arguments it replaces the cluster. `/back` ends the playground and returns to your lesson, whose servers \
+                keep running meanwhile.""".formatted(PlayOptions.DEFAULT_SERVERS, PlayOptions.DEFAULT_BROKERS, PlayOptions.MOST);
+    }
+
+    @Override
+    public List<String> choices(Desk desk, Words before) {
+        List<String> choices = new ArrayList<>(before.isEmpty() ? PlayOptions.KINDS : List.of());
+        choices.addAll(List.of(PlayOptions.SERVERS, PlayOptions.BROKERS));
+        choices.removeAll(before.all());
+        return choices;
+    }
+
+    @Override
+    public Reply run(Desk desk, Words words) throws InterruptedException {
+        Cluster cluster = desk.attempt().cluster();
+        Page.Writing page = Page.writing()
+                .line(
+                        Span.strong("Playground: "),
+                        Span.plain(cluster.spec().describe() + ", as " + cluster.runtime() + "."));
+        if (cluster.spec() instanceof SideBySide) {
+            page.line(Span.faint("Kafka runs in KRaft mode and does not use these ZooKeeper servers."));
+        }
+        return Reply.done(page.page(addresses(cluster))
+                .gap()
+                .line(Span.plain("To connect from your IDE:"))
+                .verbatim(Tone.CODE, snippet(cluster))
+                .gap()
+                .line(Span.plain("There is no exercise, and nothing is saved. /help lists the commands."))
+                .line(Span.plain("/back ends these servers and goes to your lesson. /exit leaves."))
+                .done());
+    }
+
+    static Page addresses(Cluster cluster) {
+        Page.Writing page = Page.writing();
+        if (!cluster.connectString().isEmpty()) {
+            page.verbatim(Tone.CODE, "ZooKeeper  " + cluster.connectString());
+        }
+        if (!cluster.bootstrapServers().isEmpty()) {
+            page.verbatim(Tone.CODE, "Kafka      " + cluster.bootstrapServers());
+        }
+        for (StandardPort port : Playground.standardPorts(cluster.spec())) {
+            int actual = cluster.client(port.node()).port();
+            if (actual != port.number()) {
+                page.line(Span.warning("Port %d is in use by another program, so %s listens on port %d."
+                        .formatted(port.number(), port.node(), actual)));
+            }
+        }
+        return page.done();
+    }
+
+    private static String snippet(Cluster cluster) {
+        String zooKeeper = cluster.connectString();
+        String kafka = cluster.bootstrapServers();
+        return ((zooKeeper.isEmpty() ? "" : ZOOKEEPER_CLIENT.formatted(zooKeeper))
+                        + (kafka.isEmpty() ? "" : KAFKA_CLIENT.formatted(kafka)))
+                .strip();
+    }
+}

@@ -1,0 +1,75 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.SideBySide;
+
+/** The arguments of {@code quorumbook play} and {@code /play}, as typed. */
+public record PlayOptions(Optional<String> kind, Optional<String> servers, Optional<String> brokers) {
+    public static final List<String> KINDS = List.of("zookeeper", "kafka", "both");
+    public static final String SERVERS = "--servers";
+    public static final String BROKERS = "--brokers";
+    public static final int DEFAULT_SERVERS = 3;
+    public static final int DEFAULT_BROKERS = 1;
+    public static final int MOST = 5;
+
+    /** @throws IllegalArgumentException for a word that {@code /play} does not take */
+    static PlayOptions parse(Words words) {
+        Optional<String> kind = Optional.empty();
+        Optional<String> servers = Optional.empty();
+        Optional<String> brokers = Optional.empty();
+        Iterator<String> rest = new Words(words.text().replace('=', ' ')).all().iterator();
+        while (rest.hasNext()) {
+            String word = rest.next();
+            if (word.equals(SERVERS)) {
+                servers = value(rest);
+            } else if (word.equals(BROKERS)) {
+                brokers = value(rest);
+            } else if (kind.isEmpty() && !word.startsWith("-")) {
+                kind = Optional.of(word);
+            } else {
+                throw new IllegalArgumentException(
+                        "/play does not take '" + word + "'. For example: /play both --servers 5 --brokers 3");
+            }
+        }
+        return new PlayOptions(kind, servers, brokers);
+    }
+
+    private static Optional<String> value(Iterator<String> rest) {
+        return Optional.of(rest.hasNext() ? rest.next() : "");
+    }
+
+    /** @throws IllegalArgumentException if the arguments describe no cluster; the message is for the user */
+    public ClusterSpec cluster() {
+        String chosen = kind.orElse("both");
+        if (!KINDS.contains(chosen)) {
+            throw new IllegalArgumentException(
+                    "There is no playground '" + chosen + "'; there are zookeeper, kafka and both.");
+        }
+        if (chosen.equals("kafka") && servers.isPresent()) {
+            throw new IllegalArgumentException("--servers counts ZooKeeper servers. For kafka, use --brokers.");
+        }
+        if (chosen.equals("zookeeper") && brokers.isPresent()) {
+            throw new IllegalArgumentException("--brokers counts Kafka brokers. For zookeeper, use --servers.");
+        }
+        Ensemble ensemble = Ensemble.of(count(SERVERS, servers, DEFAULT_SERVERS));
+        KRaft kafka = KRaft.combined(count(BROKERS, brokers, DEFAULT_BROKERS));
+        return switch (chosen) {
+            case "zookeeper" -> ensemble;
+            case "kafka" -> kafka;
+            default -> new SideBySide(ensemble, kafka);
+        };
+    }
+
+    private static int count(String option, Optional<String> typed, int otherwise) {
+        if (typed.isPresent() && !typed.get().matches("[1-" + MOST + "]")) {
+            throw new IllegalArgumentException("%s takes a number from 1 to %d%s."
+                    .formatted(option, MOST, typed.get().isEmpty() ? "" : ", not '" + typed.get() + "'"));
+        }
+        return typed.map(Integer::parseInt).orElse(otherwise);
+    }
+}

@@ -1,0 +1,67 @@
+package quorumbook.repl.workbook.command;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Settling;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.Desk;
+
+/** Shows each {@link quorumbook.labs.Lab#reasonToReset} once in an attempt. It uses what is already known, and never waits. */
+final class ResetAdvice {
+    private final Set<String> shown = new HashSet<>();
+    private Optional<Attempt> shownIn = Optional.empty();
+    private Instant lastChange = Instant.MIN;
+
+    /** A command has acted on servers, so earlier observations are out of date. */
+    void serversChanged() {
+        lastChange = Instant.now();
+    }
+
+    void after(Command command, Desk desk) {
+        if (command instanceof NodeCommand) {
+            serversChanged();
+        }
+        if (command.isPartOfSubmission() || command instanceof ClusterCommand) {
+            show(desk);
+        }
+    }
+
+    void show(Desk desk) {
+        Optional<Attempt> attempt = desk.attemptNow();
+        // A visit to the playground does not begin another attempt at the exercise.
+        if (attempt.isEmpty() || !desk.hasExercise()) {
+            return;
+        }
+        if (!attempt.equals(shownIn)) {
+            shownIn = attempt;
+            shown.clear();
+        }
+        Optional<Observation> settled = desk.observation()
+                .filter(seen -> seen.at().isAfter(lastChange))
+                .filter(seen -> Settling.isOver(attempt.get().cluster().spec(), seen));
+        reason(attempt.get(), settled)
+                .filter(shown::add)
+                .ifPresent(reason -> desk.screen()
+                        .show(Page.of(
+                                Span.warning(reason + " "),
+                                Span.code("/reset"),
+                                Span.plain(" starts the exercise again."))));
+    }
+
+    /** A mistake in the exercise's advice must not fail the learner's command. */
+    private static Optional<String> reason(Attempt attempt, Optional<Observation> settled) {
+        try {
+            return attempt.lab().reasonToReset(attempt.history(), settled);
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(ResetAdvice.class)
+                    .warn("reasonToReset of {} failed", attempt.lab().id(), e);
+            return Optional.empty();
+        }
+    }
+}

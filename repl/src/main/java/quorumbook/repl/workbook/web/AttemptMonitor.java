@@ -1,0 +1,142 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.repl.workbook.Desk;
+
+/** The recording of one attempt, and its sources. Each {@code poll} method is called by one thread only. */
+final class AttemptMonitor {
+    private static final Duration FOUR_LETTER_TIMEOUT = Duration.ofMillis(500);
+
+    private final long id;
+    private final Desk desk;
+    private final Attempt attempt;
+    private final Recording recording = new Recording();
+    private final ZooKeeperFilePoller files;
+    private final KafkaPoller kafka;
+    private Optional<Observation> lastObserved = Optional.empty();
+    private int eventsRead;
+    private volatile Set<Long> learnerSessions;
+
+    /** @param past what happened in the attempt until now, in any order */
+    AttemptMonitor(long id, Desk desk, Attempt attempt, List<Event> past) {
+        this.id = id;
+        this.desk = desk;
+        this.attempt = attempt;
+        files = new ZooKeeperFilePoller(attempt.cluster(), recording, Instant.now());
+        kafka = new KafkaPoller(attempt.cluster(), recording);
+        History history = attempt.history();
+        eventsRead = history.events().size();
+        learnerSessions = sessions(history);
+        past.stream().sorted(Comparator.comparing(Event::at)).forEachOrdered(recording::happened);
+    }
+
+    long id() {
+        return id;
+    }
+
+    Desk desk() {
+        return desk;
+    }
+
+    Cluster cluster() {
+        return attempt.cluster();
+    }
+
+    Recording recording() {
+        return recording;
+    }
+
+    Set<Long> learnerSessions() {
+        return learnerSessions;
+    }
+
+    /** Whether the desk is still at this attempt. */
+    boolean isCurrent() {
+        return desk.attemptNow().equals(Optional.of(attempt));
+    }
+
+    /** Takes what the workbook has observed anyway, for the status line and for checks. */
+    void pollWorkbook() {
+        Optional<Observation> observation = observation();
+        if (!observation.equals(lastObserved)) {
+            lastObserved = observation;
+            observation.ifPresent(recording::observed);
+        }
+        History history = attempt.history();
+        List<Event> events = history.events();
+        if (events.size() > eventsRead) {
+            // A check's own observations and votes repeat ours, later.
+            events.subList(eventsRead, events.size()).stream()
+                    .filter(event -> !(event instanceof Event.Observed || event instanceof Event.Voted))
+                    .forEachOrdered(recording::happened);
+            eventsRead = events.size();
+            learnerSessions = sessions(history);
+        }
+    }
+
+    private static Set<Long> sessions(History history) {
+        return history.all(Event.SessionOpened.class).stream()
+                .map(Event.SessionOpened::session)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    void pollFiles() {
+        observation().ifPresent(files::poll);
+    }
+
+    void pollWatches() {
+        // The learner configures these servers, and need not allow any four-letter word but srvr.
+        if (cluster().spec() instanceof HandInstalled) {
+            return;
+        }
+        Instant asked = Instant.now();
+        Map<NodeId, Endpoint> serving = observation().stream()
+                .flatMap(seen -> seen.servers().stream())
+                .filter(sight -> sight.lastZxid().isPresent())
+                .collect(Collectors.toMap(ServerSight::node, sight -> cluster().client(sight.node())));
+        if (!serving.isEmpty()) {
+            WatchList.ask(serving, FOUR_LETTER_TIMEOUT).ifPresent(watches -> recording.watchesRead(watches, asked));
+        }
+    }
+
+    void pollPartitions() throws ExecutionException, InterruptedException, TimeoutException {
+        Optional<Observation> observation = observation();
+        if (observation.isPresent()) {
+            kafka.pollPartitions(observation.get());
+        }
+    }
+
+    void pollGroups() throws ExecutionException, InterruptedException {
+        Optional<Observation> observation = observation();
+        if (observation.isPresent()) {
+            kafka.pollGroups(observation.get());
+        }
+    }
+
+    /** Empty once the desk has moved on, since its observations may then be of another cluster. */
+    private Optional<Observation> observation() {
+        return desk.observation().filter(any -> isCurrent());
+    }
+
+    void disconnect() {
+        kafka.disconnect();
+    }
+}

@@ -1,0 +1,37 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.Locale;
+
+/** One line in the list of what happened. */
+public record Caption(Kind kind, String text) {
+    private static final int MAX_LENGTH = 160;
+
+    public Caption {
+        text = DisplayText.of(text, MAX_LENGTH);
+    }
+
+    /** Each kind has a symbol, so that colour is not the only difference. */
+    public enum Kind {
+        FAULT("✕"),
+        REPAIR("+"),
+        VOTE("→"),
+        ROLE("●"),
+        CHECK("◆"),
+        /** A change of data, of which there can be many per second. */
+        DATA("·");
+
+        private final String symbol;
+
+        Kind(String symbol) {
+            this.symbol = symbol;
+        }
+
+        public String symbol() {
+            return symbol;
+        }
+
+        public String style() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

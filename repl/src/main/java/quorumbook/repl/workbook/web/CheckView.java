@@ -1,0 +1,90 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.repl.page.timeline.ExampleText;
+
+/** The last check, with a link from each failed claim to its frame. */
+public record CheckView(String outcome, String summary, List<Claim> claims) {
+    /**
+     * @param details label and text, such as "expected" and what was expected
+     * @param frame where it failed, if that frame is kept
+     * @param example the steps of a search's failing case, or empty
+     */
+    public record Claim(
+            String outcome,
+            String symbol,
+            String text,
+            List<Map.Entry<String, String>> details,
+            OptionalLong frame,
+            String example) {}
+
+    /** @param ended when the check ended, for a failure that names no event */
+    static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended) {
+        String summary = switch (report.outcome()) {
+            case PASS -> "Solved";
+            case FAIL -> "Not yet";
+            default -> "No result";
+        };
+        List<Claim> claims = report.judged().stream()
+                // Failures first, because the panel is small.
+                .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
+                .map(each -> claim(report, each, frameOf(report, each, frames, ended)))
+                .toList();
+        return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, claims);
+    }
+
+    private static Claim claim(Report report, Report.Judged judged, OptionalLong frame) {
+        String text = judged.check().claim();
+        Verdict verdict = judged.verdict();
+        if (verdict instanceof Verdict.Fail fail) {
+            return new Claim(
+                    "fail",
+                    "✗",
+                    text,
+                    List.of(
+                            Map.entry("expected", fail.expected()),
+                            Map.entry("actual", fail.actual()),
+                            Map.entry("see", fail.see())),
+                    frame,
+                    ExampleText.of(report.history(), fail.events(), ExampleText.SCREEN_ROWS)
+                            .text());
+        }
+        if (verdict instanceof Verdict.Unknown unknown) {
+            return new Claim(
+                    "unknown",
+                    "?",
+                    text,
+                    List.of(Map.entry("unknown", unknown.why()), Map.entry("next", unknown.next())),
+                    OptionalLong.empty(),
+                    "");
+        }
+        return verdict instanceof Verdict.Pass
+                ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), "")
+                : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), "");
+    }
+
+    /** The last frame that is not later than the failure's last event. */
+    private static OptionalLong frameOf(
+            Report report, Report.Judged judged, List<Frame> frames, Optional<Instant> ended) {
+        Instant moment = report.evidence(judged).stream()
+                .map(Event::at)
+                .max(Comparator.naturalOrder())
+                .or(() -> ended)
+                .or(() -> report.history().events().stream().map(Event::at).max(Comparator.naturalOrder()))
+                .orElse(Instant.MIN);
+        return frames.stream()
+                .filter(frame -> !frame.at().isAfter(moment))
+                .max(Comparator.comparing(Frame::at).thenComparing(Frame::id))
+                .map(frame -> OptionalLong.of(frame.id()))
+                .orElse(OptionalLong.empty());
+    }
+}

@@ -1,0 +1,30 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** All that was known of the cluster at one time. A part is empty until it is first observed. */
+record ClusterState(
+        Seen<List<ServerState>> servers,
+        Set<CutLink> cuts,
+        Optional<Seen<ZnodeTree>> tree,
+        Optional<Seen<WatchList>> watches,
+        Optional<Seen<Partitions>> partitions,
+        Optional<Seen<List<GroupOffset>>> groups) {
+
+    /** Whether the two differ at most in when they were observed. */
+    boolean hasSameValues(ClusterState other) {
+        return values().equals(other.values());
+    }
+
+    private List<Object> values() {
+        return List.of(
+                servers.value(),
+                cuts,
+                tree.map(Seen::value),
+                watches.map(Seen::value),
+                partitions.map(Seen::value),
+                groups.map(Seen::value));
+    }
+}

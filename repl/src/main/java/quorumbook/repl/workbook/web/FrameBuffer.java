@@ -1,0 +1,62 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The past frames of an attempt, in bounded memory. Not thread-safe. */
+final class FrameBuffer {
+    static final int CAPACITY = 500;
+    private static final int MAX_CAPTIONS = 12;
+    /** Under load, offsets and zxids differ in every observation. */
+    private static final Duration REPEAT_GAP = Duration.ofSeconds(1);
+
+    private final List<Frame> frames = new ArrayList<>();
+    private long nextId = 1;
+
+    /** Adds a frame, unless nothing changed or it repeats the last one too soon. */
+    void add(Instant at, List<Caption> captions, ClusterState state) {
+        Frame frame =
+                new Frame(nextId, at, captions.stream().limit(MAX_CAPTIONS).toList(), state);
+        if (!frames.isEmpty() && !frame.isKey()) {
+            Frame last = frames.get(frames.size() - 1);
+            boolean repeats = captions.isEmpty() || captions.equals(last.captions());
+            if ((captions.isEmpty() && state.hasSameValues(last.state()))
+                    || (repeats && at.isBefore(last.at().plus(REPEAT_GAP)))) {
+                return;
+            }
+        }
+        nextId++;
+        frames.add(frame);
+        if (frames.size() > CAPACITY) {
+            // Key frames last longest, but must leave room for the recent past.
+            frames.remove(IntStream.range(0, CAPACITY / 2)
+                    .filter(index -> !frames.get(index).isKey())
+                    .findFirst()
+                    .orElse(0));
+        }
+    }
+
+    /** Replaces a caption if it is the latest about its subject, the first word. Returns whether it did. */
+    boolean replaceLatest(Caption old, Caption better) {
+        String subject = old.text().substring(0, old.text().indexOf(' ') + 1);
+        for (int at = frames.size() - 1; at >= 0; at--) {
+            Frame frame = frames.get(at);
+            if (frame.captions().stream().anyMatch(each -> each.text().startsWith(subject))) {
+                List<Caption> captions = frame.captions().stream()
+                        .map(each -> each.equals(old) ? better : each)
+                        .toList();
+                frames.set(at, new Frame(frame.id(), frame.at(), captions, frame.state()));
+                return frame.captions().contains(old);
+            }
+        }
+        return false;
+    }
+
+    /** Oldest first. */
+    List<Frame> all() {
+        return List.copyOf(frames);
+    }
+}

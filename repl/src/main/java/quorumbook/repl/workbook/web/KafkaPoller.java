@@ -1,0 +1,115 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.PartitionLook;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+
+/** Asks the brokers for partitions and committed offsets. It only reads, and joins no group. */
+final class KafkaPoller {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final int MAX_GROUPS = 8;
+    private static final int MAX_OFFSETS = 100;
+    private static final int MAX_NAME = 80;
+
+    private final Cluster cluster;
+    private final Recording recording;
+    private Optional<Admin> admin = Optional.empty();
+
+    KafkaPoller(Cluster cluster, Recording recording) {
+        this.cluster = cluster;
+        this.recording = recording;
+    }
+
+    void pollPartitions(Observation observation) throws ExecutionException, InterruptedException, TimeoutException {
+        Map<Integer, Endpoint> brokers = runningBrokers(observation);
+        if (!brokers.isEmpty()) {
+            Instant asked = Instant.now();
+            recording.partitionsRead(PartitionLook.withoutRecords(admin(), brokers, TIMEOUT), asked);
+        }
+    }
+
+    void pollGroups(Observation observation) throws ExecutionException, InterruptedException {
+        if (runningBrokers(observation).isEmpty()) {
+            return;
+        }
+        Instant asked = Instant.now();
+        Admin client = admin();
+        // Asking for a group that does not exist would create the topic __consumer_offsets.
+        List<String> groups = client.listGroups().all().get().stream()
+                .map(GroupListing::groupId)
+                .sorted()
+                .limit(MAX_GROUPS)
+                .toList();
+        List<GroupOffset> offsets = new ArrayList<>();
+        for (String group : groups) {
+            client.listConsumerGroupOffsets(group)
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .forEach((partition, committed) -> {
+                        if (committed != null) {
+                            offsets.add(new GroupOffset(
+                                    DisplayText.of(group, MAX_NAME), partition.toString(), committed.offset()));
+                        }
+                    });
+        }
+        offsets.sort(Comparator.comparing(GroupOffset::partition).thenComparing(GroupOffset::group));
+        recording.groupsRead(offsets.stream().limit(MAX_OFFSETS).toList(), asked);
+    }
+
+    private Map<Integer, Endpoint> runningBrokers(Observation observation) {
+        return observation.servers().stream()
+                .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
+                .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
+                // A broker that is starting accepts connections and does not answer. An isolated one still answers.
+                .filter(sight -> sight.role() != Role.SILENT || sight.condition() == Condition.ISOLATED)
+                .map(ServerSight::node)
+                .collect(Collectors.toMap(node -> cluster.spec().node(node).serverId(), cluster::client));
+    }
+
+    private synchronized Admin admin() {
+        if (admin.isEmpty()) {
+            admin = Optional.of(Admin.create(Map.of(
+                    "bootstrap.servers",
+                    cluster.bootstrapServers(),
+                    "client.id",
+                    "quorumbook-web",
+                    "request.timeout.ms",
+                    (int) TIMEOUT.toMillis(),
+                    "default.api.timeout.ms",
+                    (int) TIMEOUT.toMillis(),
+                    "reconnect.backoff.ms",
+                    250,
+                    "reconnect.backoff.max.ms",
+                    500,
+                    "metadata.max.age.ms",
+                    2_000,
+                    "enable.metrics.push",
+                    false)));
+        }
+        return admin.get();
+    }
+
+    /** Closes the connections to the brokers. The next poll opens new ones. */
+    synchronized void disconnect() {
+        // With a timeout of zero, close waits for the client's thread without a limit.
+        admin.ifPresent(client -> client.close(Duration.ofMillis(200)));
+        admin = Optional.empty();
+    }
+}

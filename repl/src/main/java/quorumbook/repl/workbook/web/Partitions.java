@@ -1,0 +1,104 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.ReplicaSight;
+
+/**
+ * The Kafka partitions that are drawn.
+ *
+ * @param hidden how many more there are
+ */
+record Partitions(List<Partition> shown, int hidden) {
+    static final int MAX_SHOWN = 48;
+    static final Partitions NONE = new Partitions(List.of(), 0);
+
+    /** @param name as in {@code orders-0} */
+    record Partition(String name, OptionalInt leader, List<Replica> replicas) {
+        List<Integer> isr() {
+            return replicas.stream()
+                    .filter(Replica::inSync)
+                    .map(Replica::broker)
+                    .toList();
+        }
+    }
+
+    /** @param answered false if the offsets are those that the broker reported earlier */
+    record Replica(int broker, boolean inSync, OptionalLong logEnd, OptionalLong highWatermark, boolean answered) {}
+
+    /** The partitions as they were seen now. A replica that did not answer keeps its last offsets. */
+    Partitions updated(List<PartitionSight> sights) {
+        return new Partitions(
+                sights.stream().limit(MAX_SHOWN).map(this::partition).toList(), Math.max(0, sights.size() - MAX_SHOWN));
+    }
+
+    private Partition partition(PartitionSight sight) {
+        String name = sight.topic() + "-" + sight.partition();
+        List<Replica> before = named(name).map(Partition::replicas).orElse(List.of());
+        return new Partition(
+                name,
+                sight.leader(),
+                sight.replicas().stream().map(now -> replica(now, before)).toList());
+    }
+
+    private static Replica replica(ReplicaSight now, List<Replica> before) {
+        if (now.logEnd().isPresent()) {
+            // The high watermark is read after the log end, and a log is never shorter than it.
+            long end = Math.max(now.logEnd().getAsLong(), now.highWatermark().orElse(0));
+            return new Replica(now.broker(), now.inSync(), OptionalLong.of(end), now.highWatermark(), true);
+        }
+        Optional<Replica> last =
+                before.stream().filter(old -> old.broker() == now.broker()).findFirst();
+        return new Replica(
+                now.broker(),
+                now.inSync(),
+                last.map(Replica::logEnd).orElse(OptionalLong.empty()),
+                last.map(Replica::highWatermark).orElse(OptionalLong.empty()),
+                false);
+    }
+
+    private Optional<Partition> named(String name) {
+        return shown.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** The changes of leaders and ISRs. */
+    List<Caption> changesSince(Partitions earlier) {
+        List<Caption> captions = new ArrayList<>();
+        for (Partition now : shown) {
+            earlier.named(now.name()).ifPresent(then -> {
+                if (!now.leader().equals(then.leader())) {
+                    captions.add(
+                            now.leader().isPresent()
+                                    ? new Caption(
+                                            Caption.Kind.ROLE,
+                                            now.name() + ": "
+                                                    + broker(now.leader().getAsInt()) + " now leads")
+                                    : new Caption(Caption.Kind.FAULT, now.name() + " has no leader"));
+                }
+                if (!now.isr().equals(then.isr())) {
+                    boolean shrank = now.isr().size() < then.isr().size();
+                    captions.add(new Caption(
+                            shrank ? Caption.Kind.FAULT : Caption.Kind.REPAIR,
+                            now.name() + (shrank ? ": the ISR shrank to " : ": the ISR is now ") + brokers(now.isr())));
+                }
+            });
+        }
+        return captions;
+    }
+
+    private static String brokers(List<Integer> ids) {
+        return ids.isEmpty()
+                ? "no broker"
+                : ids.stream().sorted().map(Partitions::broker).collect(Collectors.joining(", "));
+    }
+
+    /** A broker's {@code node.id} is the number in its name. */
+    static String broker(int id) {
+        return "kafka" + id;
+    }
+}

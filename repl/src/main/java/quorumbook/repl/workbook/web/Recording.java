@@ -1,0 +1,207 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.ReplicaSight;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+
+/** Combines what the pollers report about one attempt into the current state and the past frames. Thread-safe. */
+final class Recording {
+    private final FrameBuffer frames = new FrameBuffer();
+    private final Map<NodeId, ServerState> servers = new LinkedHashMap<>();
+    private final Set<CutLink> cuts = new HashSet<>();
+    /** When a server's condition last changed. An observation that began earlier would undo that. */
+    private final Map<NodeId, Instant> changedAt = new HashMap<>();
+    /** What a running check has seen, while our own requests are suspended. */
+    private final SortedMap<String, PartitionSight> seenByCheck = new TreeMap<>();
+
+    private Optional<Set<String>> topics = Optional.empty();
+    private Instant serversSeen = Instant.EPOCH;
+    private Optional<Seen<ZnodeTree>> tree = Optional.empty();
+    private Optional<Seen<WatchList>> watches = Optional.empty();
+    private Optional<Seen<Partitions>> partitions = Optional.empty();
+    private Optional<Seen<List<GroupOffset>>> groups = Optional.empty();
+
+    synchronized ClusterState current() {
+        return new ClusterState(
+                new Seen<>(List.copyOf(servers.values()), serversSeen),
+                Set.copyOf(cuts),
+                tree,
+                watches,
+                partitions,
+                groups);
+    }
+
+    synchronized List<Frame> frames() {
+        return frames.all();
+    }
+
+    synchronized void observed(Observation observation) {
+        List<Caption> captions = new ArrayList<>();
+        for (ServerSight now : observation.servers()) {
+            ServerState before = servers.get(now.node());
+            if (before != null && observation.at().isBefore(changedAt.getOrDefault(now.node(), Instant.MIN))) {
+                continue;
+            }
+            if (before != null && before.sight().role() != Role.DOWN && now.condition() == Condition.STOPPED) {
+                captions.add(0, down(now.node()));
+            }
+            servers.put(now.node(), before == null ? ServerState.of(now) : before.observed(now, observation.at()));
+            // A server that has only been started is expected not to answer.
+            if (before != null && !(before.sight().role() == Role.DOWN && now.role() == Role.SILENT)) {
+                observation
+                        .changesSince(new Observation(serversSeen, List.of(before.sight())))
+                        .forEach(change -> captions.add(new Caption(Caption.Kind.ROLE, change)));
+            }
+        }
+        serversSeen = observation.at();
+        addFrame(observation.at(), captions);
+    }
+
+    /** A server is gone before its proof is complete, and the votes that follow must not come before that. */
+    synchronized void stopped(NodeId node, Instant at) {
+        ServerState before = servers.get(node);
+        if (before != null
+                && before.sight().role() != Role.DOWN
+                && at.isAfter(changedAt.getOrDefault(node, Instant.MIN))) {
+            servers.put(
+                    node, before.observed(new ServerSight(node, Condition.STOPPED, Role.DOWN, Optional.empty()), at));
+            changedAt.put(node, at);
+            addFrame(at, List.of(down(node)));
+        }
+    }
+
+    private static Caption down(NodeId node) {
+        return new Caption(Caption.Kind.FAULT, node + " is down");
+    }
+
+    /** Takes an event of the attempt's history, or a vote from a server log. */
+    synchronized void happened(Event event) {
+        if (event instanceof Event.Observed seen) {
+            observed(seen.observation());
+        } else if (event instanceof Event.Voted vote) {
+            servers.computeIfPresent(vote.server(), (node, state) -> state.voted(vote));
+            String text = "%s votes for zk%d: epoch %d, %s"
+                    .formatted(vote.server(), vote.leader(), vote.epoch(), vote.zxid());
+            note(vote.at(), Caption.Kind.VOTE, text);
+        } else if (event instanceof Event.Done done) {
+            done(done.proof());
+        } else if (event instanceof Event.Inflicted fault) {
+            fault.proofs().forEach(this::apply);
+            note(fault.at(), Caption.Kind.FAULT, "Fault: " + fault.fault());
+        } else if (event instanceof Event.Healed healed) {
+            healed.proofs().forEach(this::apply);
+            note(healed.at(), Caption.Kind.REPAIR, "Fault ended: " + healed.fault());
+        } else if (event instanceof Event.Phase phase) {
+            note(phase.at(), Caption.Kind.CHECK, "Check: " + phase.name());
+        } else if (event instanceof Event.Predicted predicted) {
+            note(
+                    predicted.at(),
+                    Caption.Kind.CHECK,
+                    "You predicted " + predicted.question() + ": " + predicted.answer());
+        } else if (event instanceof Event.Reported report) {
+            note(report.at(), Caption.Kind.DATA, report.worker() + " reported " + report.what() + " " + report.value());
+        } else if (event instanceof Event.PartitionSeen seen) {
+            seenByCheck.put(seen.topic() + "-" + seen.partition(), sight(seen));
+            updatePartitions(List.copyOf(seenByCheck.values()), seen.at(), List.of());
+        }
+    }
+
+    private static PartitionSight sight(Event.PartitionSeen seen) {
+        List<ReplicaSight> replicas = seen.replicas().stream()
+                .map(each -> new ReplicaSight(each.broker(), each.inSync(), each.logEnd(), each.highWatermark()))
+                .toList();
+        return new PartitionSight(seen.topic(), seen.partition(), seen.leader(), replicas);
+    }
+
+    private void done(Proof proof) {
+        apply(proof);
+        Verb verb = Verb.of(proof);
+        Caption caption = new Caption(
+                verb.bringsUp() ? Caption.Kind.REPAIR : Caption.Kind.FAULT, proof.node() + " " + proof.verb());
+        boolean ends = verb == Verb.KILLED || verb == Verb.STOPPED;
+        if (!ends || !frames.replaceLatest(down(proof.node()), caption)) {
+            addFrame(proof.at(), List.of(caption));
+        }
+    }
+
+    private void apply(Proof proof) {
+        changedAt.put(proof.node(), proof.at());
+        servers.computeIfPresent(proof.node(), (node, state) -> state.after(proof));
+        CutLink.of(proof).ifPresent(cuts::add);
+        if (Verb.of(proof) == Verb.REJOINED) {
+            cuts.removeIf(link -> link.touches(proof.node()));
+        }
+    }
+
+    synchronized void note(Instant at, Caption.Kind kind, String text) {
+        addFrame(at, List.of(new Caption(kind, text)));
+    }
+
+    synchronized void epochRead(NodeId server, Optional<String> epoch) {
+        servers.computeIfPresent(server, (node, state) -> state.inEpoch(epoch));
+    }
+
+    synchronized void treeRead(ZnodeTree now, Instant at, List<Caption> changes) {
+        tree = Optional.of(new Seen<>(now, at));
+        addFrame(at, changes);
+    }
+
+    synchronized void watchesRead(WatchList now, Instant at) {
+        watches = Optional.of(new Seen<>(now, at));
+        addFrame(at, List.of());
+    }
+
+    synchronized void partitionsRead(List<PartitionSight> sights, Instant at) {
+        seenByCheck.clear();
+        Set<String> now = sights.stream().map(PartitionSight::topic).collect(Collectors.toSet());
+        List<Caption> created = now.stream()
+                .filter(topic -> topics.isPresent() && !topics.get().contains(topic))
+                .sorted()
+                .map(topic -> new Caption(Caption.Kind.DATA, "Topic " + topic + " created"))
+                .toList();
+        topics = Optional.of(now);
+        updatePartitions(sights, at, created);
+    }
+
+    private void updatePartitions(List<PartitionSight> sights, Instant at, List<Caption> created) {
+        Partitions before = partitions.map(Seen::value).orElse(Partitions.NONE);
+        Partitions now = before.updated(sights);
+        partitions = Optional.of(new Seen<>(now, at));
+        addFrame(
+                at,
+                Stream.concat(created.stream(), now.changesSince(before).stream())
+                        .toList());
+    }
+
+    synchronized void groupsRead(List<GroupOffset> offsets, Instant at) {
+        groups = Optional.of(new Seen<>(offsets, at));
+        addFrame(at, List.of());
+    }
+
+    /** Before the first observation there is nothing to draw. */
+    private void addFrame(Instant at, List<Caption> captions) {
+        if (!servers.isEmpty()) {
+            frames.add(at, captions, current());
+        }
+    }
+}

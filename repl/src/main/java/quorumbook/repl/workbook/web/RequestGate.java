@@ -1,0 +1,43 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/** Keeps the page's requests away from the servers while a check runs, because checks count connections and measure time. */
+final class RequestGate {
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private volatile boolean closed;
+
+    /** Work that may block, and may fail because a server is down. */
+    @FunctionalInterface
+    interface Poll {
+        void run() throws Exception;
+    }
+
+    /** Runs the poll, or skips it if the gate is closed. */
+    void runIfOpen(Poll poll) throws Exception {
+        lock.readLock().lockInterruptibly();
+        try {
+            if (!closed) {
+                poll.run();
+            }
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** Returns when no poll is running any more. */
+    void close() throws InterruptedException {
+        closed = true;
+        lock.writeLock().lockInterruptibly();
+        lock.writeLock().unlock();
+    }
+
+    void open() {
+        closed = false;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,57 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+
+/** The prompt commands that a click can run. */
+public enum ServerAction {
+    KILL("as in a crash", Condition.RUNNING, Condition.ISOLATED, Condition.PAUSED),
+    STOP("shut down cleanly", Condition.RUNNING, Condition.ISOLATED),
+    START("with its data", Condition.STOPPED, Condition.DIED),
+    PAUSE("freeze the process", Condition.RUNNING, Condition.ISOLATED),
+    RESUME("let it continue", Condition.PAUSED),
+    ISOLATE("cut its links", Condition.RUNNING),
+    REJOIN("restore its links", Condition.ISOLATED);
+
+    private final String hint;
+
+    private final Set<Condition> conditions;
+
+    ServerAction(String hint, Condition... conditions) {
+        this.hint = hint;
+        this.conditions = Set.of(conditions);
+    }
+
+    static Optional<ServerAction> named(@Nullable String verb) {
+        return Stream.of(values()).filter(action -> action.verb().equals(verb)).findFirst();
+    }
+
+    public String verb() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public String hint() {
+        return hint;
+    }
+
+    boolean appliesIn(Condition condition) {
+        return conditions.contains(condition);
+    }
+
+    boolean isSupported(NodeId node, Set<Capability> capabilities) {
+        return switch (this) {
+            case KILL -> capabilities.contains(Capability.KILL);
+            case PAUSE, RESUME -> capabilities.contains(Capability.PAUSE);
+            case ISOLATE, REJOIN ->
+                capabilities.contains(
+                        node.kind() == NodeId.Kind.ZK ? Capability.ISOLATE_ZOOKEEPER : Capability.ISOLATE_KAFKA);
+            case START, STOP -> true;
+        };
+    }
+}

@@ -1,0 +1,119 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Zxid;
+
+/**
+ * One server on the page.
+ *
+ * @param style a CSS class for its role or condition
+ * @param facts label and value
+ * @param note its vote and its cut links; may be empty
+ */
+public record ServerCard(
+        String name,
+        String style,
+        String role,
+        List<Map.Entry<String, String>> facts,
+        String note,
+        List<Choice> choices) {
+
+    /** @param applies whether the server's condition allows it */
+    public record Choice(ServerAction action, boolean applies) {}
+
+    static ServerCard of(ServerState server, ClusterState state, Set<Capability> capabilities) {
+        ServerSight sight = server.sight();
+        NodeId node = sight.node();
+        List<String> notes = new ArrayList<>();
+        server.vote()
+                .ifPresent(vote -> notes.add(
+                        vote.leader() == node.number() ? "votes for itself" : "votes for zk" + vote.leader()));
+        if (sight.condition() == Condition.ISOLATED) {
+            notes.add("isolated");
+        }
+        state.cuts().stream()
+                .filter(cut -> cut.touches(node))
+                .map(cut -> "cut from " + (cut.one().equals(node) ? cut.other() : cut.one()))
+                .sorted()
+                .forEach(notes::add);
+        boolean hasCut = state.cuts().stream().anyMatch(cut -> cut.touches(node));
+        List<Choice> choices = Stream.of(ServerAction.values())
+                .filter(action -> action.isSupported(node, capabilities))
+                .map(action -> new Choice(
+                        action, action.appliesIn(sight.condition()) || (action == ServerAction.REJOIN && hasCut)))
+                .toList();
+        return new ServerCard(
+                node.toString(),
+                style(sight) + (sight.condition() == Condition.ISOLATED ? " cut-off" : ""),
+                role(sight),
+                node.kind() == NodeId.Kind.ZK ? zooKeeperFacts(server) : brokerFacts(node, state),
+                String.join(", ", notes),
+                choices);
+    }
+
+    private static List<Map.Entry<String, String>> zooKeeperFacts(ServerState server) {
+        boolean isCurrent =
+                server.sight().lastZxid().isPresent() || server.vote().isPresent();
+        return List.of(
+                Map.entry(
+                        "epoch",
+                        server.sight()
+                                .lastZxid()
+                                .filter(zxid -> server.sight().role() == Role.LEADER)
+                                .map(zxid -> Integer.toString(zxid.epoch()))
+                                .or(server::epoch)
+                                .orElse("–")),
+                Map.entry(
+                        isCurrent || server.lastZxid().isEmpty() ? "zxid" : "last",
+                        server.lastZxid().map(Zxid::toString).orElse("–")));
+    }
+
+    private static List<Map.Entry<String, String>> brokerFacts(NodeId node, ClusterState state) {
+        Optional<Partitions> partitions = state.partitions().map(Seen::value).filter(all -> all.hidden() == 0);
+        if (node.kind() != NodeId.Kind.KAFKA || partitions.isEmpty()) {
+            return List.of(Map.entry("leads", "–"));
+        }
+        long led = partitions.get().shown().stream()
+                .filter(partition -> partition.leader().equals(OptionalInt.of(node.number())))
+                .count();
+        return List.of(Map.entry("leads", DisplayText.count(led, "partition", "partitions")));
+    }
+
+    private static String role(ServerSight sight) {
+        return switch (sight.condition()) {
+            case PAUSED -> "‖ paused";
+            case STOPPED -> "✕ down";
+            case DIED -> "✕ died";
+            case RUNNING, ISOLATED ->
+                switch (sight.role()) {
+                    case LEADER -> "★ leader";
+                    case ACTIVE_CONTROLLER -> "★ active controller";
+                    case CONTROLLER -> "standby controller";
+                    case SILENT -> "no answer";
+                    default -> sight.role().name().toLowerCase(Locale.ROOT);
+                };
+        };
+    }
+
+    private static String style(ServerSight sight) {
+        return switch (sight.role()) {
+            case LEADER, ACTIVE_CONTROLLER -> "leading";
+            case LOOKING -> "electing";
+            case SILENT -> sight.condition() == Condition.PAUSED ? "frozen" : "waiting";
+            case DOWN -> "off";
+            default -> "serving";
+        };
+    }
+}

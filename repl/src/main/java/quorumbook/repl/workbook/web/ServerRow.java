@@ -1,0 +1,158 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+
+/** The servers of ZooKeeper or of Kafka side by side, with arcs for votes above them and for cut links below. */
+public record ServerRow(String name, String summary, Age age, List<ServerCard> cards, List<Arc> votes, List<Arc> cuts) {
+    /** The size of the two SVG strips in their own units; the template has the same. */
+    private static final int WIDTH = 1000;
+
+    private static final int VOTES_HEIGHT = 84;
+    private static final int CUTS_HEIGHT = 44;
+
+    /**
+     * @param path SVG path data
+     * @param x where its label is
+     */
+    public record Arc(String key, String path, int x, int y) {}
+
+    static List<ServerRow> all(ClusterState state, Ages ages, Set<Capability> capabilities) {
+        List<ServerRow> rows = new ArrayList<>();
+        for (boolean zooKeeper : List.of(true, false)) {
+            List<ServerState> servers = state.servers().value().stream()
+                    .filter(server -> (server.sight().node().kind() == NodeId.Kind.ZK) == zooKeeper)
+                    .toList();
+            if (!servers.isEmpty()) {
+                rows.add(new ServerRow(
+                        zooKeeper ? "ZooKeeper" : "Kafka",
+                        zooKeeper ? ensembleSummary(servers) : kafkaSummary(servers),
+                        ages.of(state.servers().at()),
+                        servers.stream()
+                                .map(server -> ServerCard.of(server, state, capabilities))
+                                .toList(),
+                        votes(servers),
+                        cuts(servers, state.cuts())));
+            }
+        }
+        return rows;
+    }
+
+    /** Room for the votes is kept, so that the cards do not move under the pointer when an election begins. */
+    public boolean canVote() {
+        return name.equals("ZooKeeper") && cards.size() > 1;
+    }
+
+    private static String ensembleSummary(List<ServerState> servers) {
+        String state = inRole(servers, Role.LEADER)
+                .map(leader -> leader + " leads")
+                .or(() -> inRole(servers, Role.STANDALONE).map(node -> "Standalone"))
+                .or(() -> inRole(servers, Role.LOOKING).map(node -> "Election in progress"))
+                .orElse("No leader");
+        return state + " · " + running(servers);
+    }
+
+    private static String kafkaSummary(List<ServerState> servers) {
+        return inRole(servers, Role.ACTIVE_CONTROLLER)
+                        .map(node -> node + " is the active controller")
+                        .orElse("No active controller seen")
+                + " · " + running(servers);
+    }
+
+    private static Optional<NodeId> inRole(List<ServerState> servers, Role role) {
+        return servers.stream()
+                .map(ServerState::sight)
+                .filter(sight -> sight.role() == role && sight.condition() == Condition.RUNNING)
+                .map(ServerSight::node)
+                .findFirst();
+    }
+
+    private static String running(List<ServerState> servers) {
+        long running = servers.stream()
+                .map(ServerState::sight)
+                .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
+                .count();
+        return running + " of " + servers.size() + " running";
+    }
+
+    private static List<Arc> votes(List<ServerState> servers) {
+        List<NodeId> nodes =
+                servers.stream().map(server -> server.sight().node()).toList();
+        List<Arc> arcs = new ArrayList<>();
+        for (int from = 0; from < servers.size(); from++) {
+            int to = servers.get(from)
+                    .vote()
+                    .filter(vote -> vote.leader() > 0)
+                    .map(vote -> nodes.indexOf(NodeId.zk(vote.leader())))
+                    .orElse(-1);
+            if (to >= 0) {
+                arcs.add(voteArc(from, to, nodes.size()));
+            }
+        }
+        return arcs;
+    }
+
+    /** Arrows from further away end further inside, so that those to one server neither cross nor share a head. */
+    private static Arc voteArc(int from, int to, int count) {
+        int base = VOTES_HEIGHT;
+        int start = centre(from, count);
+        if (from == to) {
+            String loop = String.format(
+                    Locale.ROOT,
+                    "M%d %d C%d %d %d %d %d %d",
+                    start - 12,
+                    base,
+                    start - 34,
+                    base - 58,
+                    start + 34,
+                    base - 58,
+                    start + 13,
+                    base - 6);
+            return new Arc("vote-" + from, loop, start, base);
+        }
+        int distance = Math.abs(to - from);
+        int end = centre(to, count) + Integer.signum(from - to) * Math.max(30, 84 - 14 * distance);
+        int top = base - Math.min(104, 40 + 18 * distance);
+        String path = String.format(
+                Locale.ROOT, "M%d %d C%d %d %d %d %d %d", start, base, start, top, end, top, end, base - 6);
+        return new Arc("vote-" + from, path, (start + end) / 2, top);
+    }
+
+    private static List<Arc> cuts(List<ServerState> servers, Set<CutLink> cuts) {
+        List<Arc> arcs = new ArrayList<>();
+        for (int left = 0; left < servers.size(); left++) {
+            for (int right = left + 1; right < servers.size(); right++) {
+                ServerSight one = servers.get(left).sight();
+                ServerSight other = servers.get(right).sight();
+                if (one.condition() == Condition.ISOLATED
+                        || other.condition() == Condition.ISOLATED
+                        || cuts.stream().anyMatch(cut -> cut.touches(one.node()) && cut.touches(other.node()))) {
+                    arcs.add(cutArc("cut-" + one.node() + "-" + other.node(), left, right, servers.size()));
+                }
+            }
+        }
+        return arcs;
+    }
+
+    /** A bracket. Longer ones are deeper and enclose the shorter ones. */
+    private static Arc cutArc(String key, int left, int right, int count) {
+        int distance = Math.min(4, right - left);
+        int inset = 70 - 15 * distance;
+        int start = centre(left, count) + inset;
+        int end = centre(right, count) - inset;
+        int depth = CUTS_HEIGHT * distance / 4;
+        return new Arc(key, String.format(Locale.ROOT, "M%d 0 V%d H%d V0", start, depth, end), end - 40, depth);
+    }
+
+    private static int centre(int index, int count) {
+        return (2 * index + 1) * WIDTH / (2 * count);
+    }
+}

@@ -1,0 +1,65 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Instant;
+import java.util.Optional;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Zxid;
+
+/**
+ * What is known of one server.
+ *
+ * @param lastZxid the last that it reported, also if it does not answer now
+ * @param epoch from its {@code currentEpoch} file
+ * @param vote its latest vote in an election that it has not finished
+ */
+record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> epoch, Optional<Event.Voted> vote) {
+    static ServerState of(ServerSight sight) {
+        return new ServerState(sight, sight.lastZxid(), Optional.empty(), Optional.empty());
+    }
+
+    ServerState observed(ServerSight now, Instant at) {
+        boolean electing = now.role() == Role.LOOKING || now.role() == Role.SILENT;
+        // The log can be ahead of the observation, which then says nothing about the vote.
+        return new ServerState(
+                now,
+                now.lastZxid().or(() -> lastZxid),
+                epoch,
+                vote.filter(last ->
+                        now.role() != Role.DOWN && (electing || last.at().isAfter(at))));
+    }
+
+    /** A proof shows the new condition before the next observation does. */
+    ServerState after(Proof proof) {
+        NodeId node = sight.node();
+        ServerSight now = switch (Verb.of(proof)) {
+            case KILLED, STOPPED -> new ServerSight(node, Condition.STOPPED, Role.DOWN, Optional.empty());
+            case PAUSED -> new ServerSight(node, Condition.PAUSED, Role.SILENT, Optional.empty());
+            case ISOLATED ->
+                sight.condition() == Condition.RUNNING
+                        ? new ServerSight(node, Condition.ISOLATED, sight.role(), sight.lastZxid())
+                        : sight;
+            case STARTED ->
+                sight.role() == Role.DOWN
+                        ? new ServerSight(node, Condition.RUNNING, Role.SILENT, Optional.empty())
+                        : sight;
+            default -> sight;
+        };
+        return Verb.of(proof) == Verb.WIPED ? of(now) : observed(now, proof.at());
+    }
+
+    ServerState voted(Event.Voted latest) {
+        // A server without a leader reports no zxid, but its first vote is for itself and has its own.
+        boolean forItself = latest.leader() == sight.node().number();
+        return new ServerState(sight, forItself ? Optional.of(latest.zxid()) : lastZxid, epoch, Optional.of(latest));
+    }
+
+    ServerState inEpoch(Optional<String> current) {
+        return new ServerState(sight, lastZxid, current, vote);
+    }
+}

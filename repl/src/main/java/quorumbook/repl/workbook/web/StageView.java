@@ -1,0 +1,108 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.NodeId;
+
+/**
+ * The drawing of the cluster at one time.
+ *
+ * @param frame the id of the frame that it shows, or of the last one before it
+ * @param time empty if it is live
+ * @param events newest first
+ */
+public record StageView(
+        long frame,
+        String time,
+        List<ServerRow> rows,
+        Optional<TreeView> tree,
+        Optional<TopicsView> topics,
+        List<EventLine> events) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.S", Locale.ROOT);
+    private static final int MAX_EVENTS = 40;
+    /** In the past, the list also has that many later frames. */
+    private static final int LATER_FRAMES = 2;
+
+    enum Mode {
+        LIVE,
+        CHECKING,
+        FROZEN
+    }
+
+    /** @param position "current", "later" or empty, relative to a frozen frame */
+    public record EventLine(String key, long frame, String time, Caption caption, String position) {}
+
+    /** Empty until the servers are first observed. */
+    static Optional<StageView> current(AttemptMonitor attempt, Mode mode) {
+        List<Frame> frames = attempt.recording().frames();
+        if (frames.isEmpty()) {
+            return Optional.empty();
+        }
+        long last = frames.get(frames.size() - 1).id();
+        Frame now =
+                new Frame(last, Instant.now(), List.of(), attempt.recording().current());
+        return Optional.of(of(now, frames, mode, attempt.cluster().capabilities(), attempt.learnerSessions()));
+    }
+
+    static StageView past(AttemptMonitor attempt, Frame frame, List<Frame> frames) {
+        return of(frame, frames, Mode.FROZEN, attempt.cluster().capabilities(), attempt.learnerSessions());
+    }
+
+    static StageView of(
+            Frame frame, List<Frame> frames, Mode mode, Set<Capability> capabilities, Set<Long> learnerSessions) {
+        ClusterState state = frame.state();
+        Ages ages = new Ages(frame.at(), mode);
+        Set<NodeId.Kind> kinds = state.servers().value().stream()
+                .map(server -> server.sight().node().kind())
+                .collect(Collectors.toSet());
+        return new StageView(
+                frame.id(),
+                mode == Mode.FROZEN ? time(frame.at()) : "",
+                ServerRow.all(state, ages, capabilities),
+                kinds.contains(NodeId.Kind.ZK)
+                        ? Optional.of(TreeView.of(state, ages, learnerSessions))
+                        : Optional.empty(),
+                kinds.contains(NodeId.Kind.KAFKA) ? Optional.of(TopicsView.of(state, ages)) : Optional.empty(),
+                events(frames, frame.id(), mode));
+    }
+
+    private static List<EventLine> events(List<Frame> frames, long shown, Mode mode) {
+        List<Frame> captioned =
+                frames.stream().filter(frame -> !frame.captions().isEmpty()).toList();
+        int until =
+                (int) captioned.stream().filter(frame -> frame.id() <= shown).count();
+        List<EventLine> lines = new ArrayList<>();
+        List<Caption> newer = List.of();
+        for (int at = Math.min(captioned.size(), until + LATER_FRAMES) - 1;
+                at >= 0 && lines.size() < MAX_EVENTS;
+                at--) {
+            Frame frame = captioned.get(at);
+            String position =
+                    frame.id() > shown ? "later" : frame.id() == shown && mode == Mode.FROZEN ? "current" : "";
+            if (frame.isKey() || frame.id() == shown || !frame.captions().equals(newer)) {
+                for (int index = frame.captions().size() - 1; index >= 0; index--) {
+                    lines.add(new EventLine(
+                            frame.id() + "-" + index,
+                            frame.id(),
+                            time(frame.at()),
+                            frame.captions().get(index),
+                            position));
+                }
+            }
+            newer = frame.captions();
+        }
+        return lines;
+    }
+
+    private static String time(Instant at) {
+        return TIME.format(at.atZone(ZoneId.systemDefault()));
+    }
+}

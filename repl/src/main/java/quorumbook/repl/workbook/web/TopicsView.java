@@ -1,0 +1,105 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * Each partition with a bar for each replica and each consumer group.
+ *
+ * @param note why there are none, or how many are left out; may be empty
+ */
+public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note) {
+    /** @param degraded whether it has no leader, or a replica is outside the ISR */
+    public record Block(String name, String leader, String isr, boolean degraded, List<Bar> bars) {}
+
+    /**
+     * @param style CSS classes
+     * @param solid percent of the longest log: up to the high watermark, or up to a group's committed offset
+     * @param end percent of the longest log: up to the log end, or for a group up to the leader's high watermark
+     */
+    public record Bar(String name, String status, String style, int solid, int end, String numbers) {}
+
+    static TopicsView of(ClusterState state, Ages ages) {
+        Partitions partitions = state.partitions().map(Seen::value).orElse(Partitions.NONE);
+        List<GroupOffset> groups = state.groups().map(Seen::value).orElse(List.of());
+        String note = "";
+        if (state.partitions().isEmpty()) {
+            note = "Partitions are drawn while the page is open and a broker answers.";
+        } else if (partitions.shown().isEmpty()) {
+            note = "There are no topics yet.";
+        } else if (partitions.hidden() > 0) {
+            note = DisplayText.count(partitions.hidden(), "more partition is", "more partitions are")
+                    + " not shown. /cluster lists all.";
+        }
+        return new TopicsView(
+                ages.of(state.partitions()),
+                ages.of(state.groups()),
+                partitions.shown().stream().map(each -> block(each, groups)).toList(),
+                note);
+    }
+
+    private static Block block(Partitions.Partition partition, List<GroupOffset> groups) {
+        long longest = partition.replicas().stream()
+                .mapToLong(replica -> replica.logEnd().orElse(0))
+                .max()
+                .orElse(0);
+        List<Bar> bars = new ArrayList<>();
+        OptionalLong highWatermark = OptionalLong.empty();
+        for (Partitions.Replica replica : partition.replicas()) {
+            boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
+            bars.add(replicaBar(replica, leads, longest));
+            highWatermark = leads && replica.answered() ? replica.highWatermark() : highWatermark;
+        }
+        for (GroupOffset group : groups) {
+            if (group.partition().equals(partition.name())) {
+                bars.add(groupBar(group, highWatermark, longest));
+            }
+        }
+        int inSync = partition.isr().size();
+        return new Block(
+                partition.name(),
+                partition.leader().isPresent()
+                        ? "leader " + Partitions.broker(partition.leader().getAsInt())
+                        : "no leader",
+                "ISR " + inSync + " of " + partition.replicas().size(),
+                partition.leader().isEmpty() || inSync < partition.replicas().size(),
+                bars);
+    }
+
+    private static Bar replicaBar(Partitions.Replica replica, boolean leads, long longest) {
+        String numbers = "end " + offset(replica.logEnd()) + " · HW " + offset(replica.highWatermark());
+        if (!replica.answered()) {
+            numbers = replica.logEnd().isPresent() ? "last seen: " + numbers : "no answer";
+        }
+        return new Bar(
+                Partitions.broker(replica.broker()),
+                leads ? "★ leader" : replica.inSync() ? "in sync" : "✕ not in ISR",
+                (leads ? "leading" : replica.inSync() ? "serving" : "lagging")
+                        + (replica.answered() ? "" : " outdated"),
+                percent(replica.highWatermark().orElse(0), longest),
+                percent(replica.logEnd().orElse(0), longest),
+                numbers);
+    }
+
+    private static Bar groupBar(GroupOffset group, OptionalLong highWatermark, long longest) {
+        return new Bar(
+                group.group(),
+                highWatermark.isPresent()
+                        ? "lag " + Math.max(0, highWatermark.getAsLong() - group.committed())
+                        : "lag ?",
+                "group",
+                percent(group.committed(), longest),
+                percent(highWatermark.orElse(0), longest),
+                "committed " + group.committed());
+    }
+
+    private static String offset(OptionalLong offset) {
+        return offset.isPresent() ? Long.toString(offset.getAsLong()) : "?";
+    }
+
+    private static int percent(long offset, long longest) {
+        return longest == 0 ? 0 : (int) Math.min(100, 100 * offset / longest);
+    }
+}

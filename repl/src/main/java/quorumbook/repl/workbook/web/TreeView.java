@@ -1,0 +1,84 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import quorumbook.labs.observe.StoredTree;
+
+/**
+ * The znode tree with its kinds of znodes, ACLs and watches.
+ *
+ * @param notes where the tree was read, and the watches that have no row
+ */
+public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> notes) {
+    private static final int MAX_NAME = 48;
+    private static final int MAX_OTHER_WATCHES = 5;
+
+    /** Each text is empty if the znode has no such thing. */
+    public record Line(
+            int depth,
+            String name,
+            String data,
+            String version,
+            String kind,
+            String acl,
+            String watchers,
+            String more) {}
+
+    static TreeView of(ClusterState state, Ages ages, Set<Long> learnerSessions) {
+        ZnodeTree tree = state.tree()
+                .map(Seen::value)
+                .orElse(ZnodeTree.unavailable("The tree is drawn while the page is open and a server leads."));
+        WatchList watches = state.watches().map(Seen::value).orElse(new WatchList(Map.of(), 0));
+        Map<String, WatchList.Watchers> unplaced = new TreeMap<>(watches.sessions());
+        List<Line> lines = new ArrayList<>();
+        for (ZnodeTree.Row row : tree.rows()) {
+            lines.add(line(row, Optional.ofNullable(unplaced.remove(row.path())), learnerSessions));
+        }
+        List<String> notes = new ArrayList<>();
+        unplaced.entrySet().stream()
+                .limit(MAX_OTHER_WATCHES)
+                .forEach(watch -> notes.add(DisplayText.of(watch.getKey(), 2 * MAX_NAME)
+                        + " is not in this tree, and is " + watchers(watch.getValue(), learnerSessions) + "."));
+        if (watches.onChildren() > 0) {
+            notes.add(DisplayText.count(watches.onChildren(), "child watch", "child watches")
+                    + ". ZooKeeper does not report on which znodes.");
+        }
+        notes.add(tree.source());
+        return new TreeView(ages.of(state.tree()), ages.of(state.watches()), lines, notes);
+    }
+
+    private static Line line(ZnodeTree.Row row, Optional<WatchList.Watchers> watchers, Set<Long> learnerSessions) {
+        StoredTree.Entry znode = row.znode();
+        String path = row.path();
+        return new Line(
+                row.depth(),
+                path.equals("/") ? path : DisplayText.of(path.substring(path.lastIndexOf('/') + 1), MAX_NAME),
+                DisplayText.of(znode.preview(), StoredTree.PREVIEW_BYTES)
+                        + (znode.size() > StoredTree.PREVIEW_BYTES ? "… (" + znode.size() + " bytes)" : ""),
+                znode.version() > 0 ? "v" + znode.version() : "",
+                znode.owner() == 0 ? znode.kind() : "ephemeral, owner " + session(znode.owner(), learnerSessions),
+                DisplayText.of(znode.acl(), 2 * MAX_NAME),
+                watchers.map(each -> watchers(each, learnerSessions)).orElse(""),
+                row.hiddenChildren() == 0
+                        ? ""
+                        : DisplayText.count(row.hiddenChildren(), "child", "children") + " not shown");
+    }
+
+    private static String watchers(WatchList.Watchers watchers, Set<Long> learnerSessions) {
+        int others = watchers.count() - watchers.first().size();
+        return "watched by "
+                + watchers.first().stream()
+                        .map(id -> session(id, learnerSessions))
+                        .collect(Collectors.joining(", "))
+                + (others > 0 ? " and " + others + " more" : "");
+    }
+
+    private static String session(long id, Set<Long> learnerSessions) {
+        return "0x" + Long.toHexString(id) + (learnerSessions.contains(id) ? " (you)" : "");
+    }
+}

@@ -1,0 +1,55 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.observe.Watches;
+
+/**
+ * The watches on the servers that answered.
+ *
+ * @param sessions for each path, how many sessions watch its data, and the first few of them
+ * @param onChildren ZooKeeper only counts child watches, and does not tell their paths
+ */
+record WatchList(Map<String, Watchers> sessions, long onChildren) {
+    private static final int MAX_PATHS = 120;
+    private static final int MAX_PATH = 300;
+    private static final int MAX_SESSIONS = 3;
+
+    record Watchers(int count, List<Long> first) {}
+
+    /** Asks with four-letter words, which need no session and take no zxid. Empty if no server answers. */
+    static Optional<WatchList> ask(Map<NodeId, Endpoint> servers, Duration timeout) {
+        Map<NodeId, String> answers = FourLetterWords.ask("wchp", servers, timeout);
+        return answers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(of(answers.values(), Watches.onChildren(servers, answers, timeout)));
+    }
+
+    static WatchList of(Collection<String> wchp, long onChildren) {
+        SortedMap<String, Set<Long>> all = new TreeMap<>();
+        wchp.forEach(answer -> Watches.of(answer)
+                .sessions()
+                .forEach((path, ids) ->
+                        all.computeIfAbsent(path, any -> new TreeSet<>()).addAll(ids)));
+        Map<String, Watchers> kept = new TreeMap<>();
+        all.forEach((path, ids) -> {
+            if (!ids.isEmpty() && kept.size() < MAX_PATHS && path.length() <= MAX_PATH) {
+                kept.put(
+                        path,
+                        new Watchers(
+                                ids.size(), ids.stream().limit(MAX_SESSIONS).toList()));
+            }
+        });
+        return new WatchList(kept, onChildren);
+    }
+}

@@ -1,0 +1,193 @@
+package quorumbook.repl.workbook.web;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.history.Event;
+import quorumbook.repl.workbook.CheckListener;
+import quorumbook.repl.workbook.Desk;
+
+/** Follows the workbook from attempt to attempt, and runs the pollers of the current one on background threads. */
+final class WorkbookMonitor implements CheckListener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkbookMonitor.class);
+    private static final Duration WORKBOOK_GAP = Duration.ofMillis(40);
+    private static final Duration FILES_GAP = Duration.ofMillis(80);
+    private static final Duration REQUESTS_GAP = Duration.ofMillis(150);
+    private static final Duration MAX_GAP = Duration.ofSeconds(1);
+    /** A poll that took long waits this many times as long, which bounds its share of a processor. */
+    private static final int BACKOFF = 3;
+
+    private final Desk lesson;
+    private final Supplier<Desk> desks;
+    private final Runnable onChange;
+    private final RequestGate gate = new RequestGate();
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile Optional<AttemptMonitor> current = Optional.empty();
+    private volatile Optional<Instant> lastCheckEnd = Optional.empty();
+    /** Kept during a visit to the playground. */
+    private Optional<AttemptMonitor> ofLesson = Optional.empty();
+
+    private long nextId = 1;
+
+    /** @param onChange is called whenever the page may have to change */
+    WorkbookMonitor(Desk lesson, Supplier<Desk> desks, Runnable onChange) {
+        this.lesson = lesson;
+        this.desks = desks;
+        this.onChange = onChange;
+    }
+
+    /** Call it on the prompt's thread, which alone may read what happened before the page was opened. */
+    void start() throws InterruptedException {
+        Desk desk = desks.get();
+        Optional<Attempt> attempt = desk.attemptNow();
+        if (attempt.isPresent()) {
+            current = Optional.of(monitor(desk, attempt.get(), desk.story().events()));
+        }
+        lesson.onCheck(this);
+        repeat("workbook", WORKBOOK_GAP, this::follow);
+        repeat("files", FILES_GAP, this::pollFiles);
+        repeat("watches", REQUESTS_GAP, gated(AttemptMonitor::pollWatches));
+        repeat("partitions", REQUESTS_GAP, gated(AttemptMonitor::pollPartitions));
+        repeat("groups", REQUESTS_GAP, gated(AttemptMonitor::pollGroups));
+    }
+
+    Desk desk() {
+        return desks.get();
+    }
+
+    /** Empty in a lesson without servers, and while they start. */
+    Optional<AttemptMonitor> attempt() {
+        return current.filter(monitor -> monitor.desk().equals(desks.get()) && monitor.isCurrent());
+    }
+
+    boolean isChecking() {
+        return gate.isClosed();
+    }
+
+    /** When the last check ended, if the page was open then. */
+    Optional<Instant> lastCheckEnd() {
+        return lastCheckEnd;
+    }
+
+    private void follow() {
+        if (attempt().isEmpty()) {
+            Optional<AttemptMonitor> left = current;
+            Desk desk = desks.get();
+            current = desk.attemptNow()
+                    .map(attempt -> ofLesson.filter(kept -> desk.equals(lesson) && kept.isCurrent())
+                            .orElseGet(() ->
+                                    monitor(desk, attempt, attempt.history().events())));
+            left.ifPresent(AttemptMonitor::disconnect);
+        }
+        attempt().ifPresent(AttemptMonitor::pollWorkbook);
+    }
+
+    private AttemptMonitor monitor(Desk desk, Attempt attempt, List<Event> past) {
+        AttemptMonitor monitor = new AttemptMonitor(nextId++, desk, attempt, past);
+        if (desk.equals(lesson)) {
+            ofLesson = Optional.of(monitor);
+        }
+        return monitor;
+    }
+
+    /** Files of containers are read through the container engine, which a check needs for its faults. */
+    private void pollFiles() throws Exception {
+        Optional<AttemptMonitor> monitor = attempt();
+        if (monitor.isPresent() && monitor.get().cluster().runtime().equals(RuntimeChoice.PROCESSES.word())) {
+            monitor.get().pollFiles();
+        } else if (monitor.isPresent()) {
+            gate.runIfOpen(monitor.get()::pollFiles);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Source {
+        void poll(AttemptMonitor monitor) throws Exception;
+    }
+
+    private RequestGate.Poll gated(Source source) {
+        return () -> gate.runIfOpen(() -> {
+            Optional<AttemptMonitor> monitor = attempt();
+            if (monitor.isPresent()) {
+                try {
+                    source.poll(monitor.get());
+                } finally {
+                    // The poll may have connected after the attempt was left.
+                    if (!attempt().equals(monitor) || stopped.getCount() == 0) {
+                        monitor.get().disconnect();
+                    }
+                }
+            }
+        });
+    }
+
+    private void repeat(String name, Duration gap, RequestGate.Poll poll) {
+        Thread thread = new Thread(() -> loop(gap, poll), "web-" + name);
+        thread.setDaemon(true);
+        threads.add(thread);
+        thread.start();
+    }
+
+    private void loop(Duration gap, RequestGate.Poll poll) {
+        try {
+            long pause;
+            do {
+                pause = gap.toNanos();
+                long begun = System.nanoTime();
+                try {
+                    poll.run();
+                    pause = Math.max(pause, Math.min(MAX_GAP.toNanos(), BACKOFF * (System.nanoTime() - begun)));
+                } catch (InterruptedException e) {
+                    throw e;
+                } catch (Exception e) {
+                    // Expected while servers fail. The page shows the last result with its age.
+                    LOG.debug("a poll for the live page failed", e);
+                }
+                onChange.run();
+            } while (!stopped.await(pause, TimeUnit.NANOSECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void beforeCheck() throws InterruptedException {
+        gate.close();
+        current.ifPresent(monitor -> {
+            monitor.disconnect();
+            monitor.recording().note(Instant.now(), Caption.Kind.CHECK, "The check began");
+        });
+    }
+
+    @Override
+    public void afterCheck() {
+        Instant now = Instant.now();
+        lastCheckEnd = Optional.of(now);
+        current.ifPresent(monitor -> monitor.recording().note(now, Caption.Kind.CHECK, "The check ended"));
+        gate.open();
+    }
+
+    /** Returns when no request of the page is under way, so that a check may follow at once. */
+    @Override
+    public void close() {
+        lesson.onCheck(CheckListener.NONE);
+        stopped.countDown();
+        threads.forEach(Thread::interrupt);
+        try {
+            gate.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        current.ifPresent(AttemptMonitor::disconnect);
+    }
+}

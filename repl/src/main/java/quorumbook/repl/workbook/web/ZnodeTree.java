@@ -1,0 +1,81 @@
+package quorumbook.repl.workbook.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.observe.StoredTree;
+
+/**
+ * The part of a znode tree that is drawn.
+ *
+ * @param source where it was read, or why it could not be
+ * @param rows parents before their children
+ */
+record ZnodeTree(String source, List<Row> rows) {
+    static final int MAX_ROWS = 120;
+    static final int MAX_CHILDREN = 25;
+    private static final int MAX_PATH = 300;
+    /** ZooKeeper's own znodes would take room from the learner's. */
+    private static final String SYSTEM = "/zookeeper";
+
+    /** @param hiddenChildren how many of its children have no row */
+    record Row(String path, int depth, StoredTree.Entry znode, int hiddenChildren) {}
+
+    static ZnodeTree unavailable(String why) {
+        return new ZnodeTree(why, List.of());
+    }
+
+    static ZnodeTree of(String source, SortedMap<String, StoredTree.Entry> znodes) {
+        Map<String, List<String>> children = znodes.keySet().stream()
+                .filter(path -> !path.equals("/") && !path.startsWith(SYSTEM + "/"))
+                .collect(Collectors.groupingBy(path -> path.substring(0, Math.max(1, path.lastIndexOf('/')))));
+        List<Row> rows = new ArrayList<>();
+        add("/", 0, znodes, children, rows);
+        return new ZnodeTree(source, List.copyOf(rows));
+    }
+
+    private static void add(
+            String path,
+            int depth,
+            Map<String, StoredTree.Entry> znodes,
+            Map<String, List<String>> children,
+            List<Row> rows) {
+        StoredTree.Entry znode = Objects.requireNonNull(znodes.get(path));
+        List<String> below = children.getOrDefault(path, List.of());
+        int index = rows.size();
+        rows.add(new Row(path, depth, znode, 0));
+        int shown = 0;
+        for (String child : below) {
+            if (shown < MAX_CHILDREN && rows.size() < MAX_ROWS && child.length() <= MAX_PATH) {
+                add(child, depth + 1, znodes, children, rows);
+                shown++;
+            }
+        }
+        rows.set(index, new Row(path, depth, znode, below.size() - shown));
+    }
+
+    /** What differs between two whole trees. */
+    static List<Caption> changes(Map<String, StoredTree.Entry> before, Map<String, StoredTree.Entry> after) {
+        return Stream.of(
+                        caption("created", after.keySet().stream().filter(path -> !before.containsKey(path))),
+                        caption("deleted", before.keySet().stream().filter(path -> !after.containsKey(path))),
+                        caption(
+                                "changed",
+                                after.keySet().stream()
+                                        .filter(path -> before.containsKey(path)
+                                                && !Objects.equals(before.get(path), after.get(path)))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<Caption> caption(String verb, Stream<String> paths) {
+        List<String> all = paths.toList();
+        String others = all.size() > 1 ? " and " + (all.size() - 1) + " more" : "";
+        return all.stream().findFirst().map(first -> new Caption(Caption.Kind.DATA, first + others + " " + verb));
+    }
+}

@@ -1,0 +1,136 @@
+package quorumbook.repl.workbook.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.StoredTree;
+import quorumbook.labs.observe.Zxid;
+
+/** Reads votes, epochs and the znode tree from the servers' files, so no server notices it. Not thread-safe. */
+final class ZooKeeperFilePoller {
+    private static final String FOLDER = "version-2/";
+    /** The files are read into the workbook's small heap. */
+    private static final long MAX_BYTES = 24L << 20;
+
+    private final Cluster cluster;
+    private final Recording recording;
+    private final Instant since;
+    private final Map<NodeId, ServerLogReader> logs = new LinkedHashMap<>();
+    /** The leader's state for which {@link #drawn} is final. */
+    private Optional<ServerSight> upToDateWith = Optional.empty();
+
+    private Optional<StoredTree> lastRead = Optional.empty();
+    private ZnodeTree drawn = ZnodeTree.unavailable("");
+    private long bytesRead;
+    private boolean tooLarge;
+
+    /** @param since earlier votes are in the recording already, or belong to another attempt */
+    ZooKeeperFilePoller(Cluster cluster, Recording recording, Instant since) {
+        this.cluster = cluster;
+        this.recording = recording;
+        this.since = since;
+        cluster.spec().nodes().stream()
+                .filter(node -> node.id().kind() == NodeId.Kind.ZK)
+                .forEach(node -> logs.put(node.id(), new ServerLogReader(cluster, node)));
+    }
+
+    void poll(Observation observation) {
+        List<Event.Voted> votes = logs.values().stream()
+                .flatMap(log -> log.read().stream())
+                .filter(vote -> vote.at().isAfter(since))
+                .sorted(Comparator.comparing(Event::at))
+                .toList();
+        if (!votes.isEmpty()) {
+            Instant now = Instant.now();
+            logs.keySet().stream()
+                    .filter(server -> cluster.condition(server) == Condition.STOPPED)
+                    .forEach(server -> recording.stopped(server, now));
+            votes.forEach(recording::happened);
+        }
+        for (NodeId server : logs.keySet()) {
+            recording.epochRead(
+                    server,
+                    cluster.dataFile(server, FOLDER + "currentEpoch")
+                            .map(bytes -> new String(bytes, UTF_8).strip())
+                            .filter(text -> text.matches("\\d{1,10}")));
+        }
+        // The zxid of an older observation may be from before the cluster was cleaned for this attempt.
+        if (observation.at().isBefore(since)) {
+            return;
+        }
+        observation.servers().stream()
+                .filter(sight -> sight.role() == Role.LEADER || sight.role() == Role.STANDALONE)
+                .filter(sight -> sight.lastZxid().isPresent())
+                // An isolated leader may not know yet that it has a successor.
+                .max(Comparator.comparing(sight -> sight.lastZxid().orElseThrow()))
+                .ifPresent(leader -> updateTree(leader, observation.at()));
+    }
+
+    private void updateTree(ServerSight leader, Instant at) {
+        Optional<StoredTree> before = lastRead;
+        if (!tooLarge && !upToDateWith.equals(Optional.of(leader))) {
+            try {
+                readTree(leader);
+            } catch (TooLargeException e) {
+                tooLarge = true;
+                drawn = ZnodeTree.unavailable("The tree is not drawn: the data files of " + leader.node() + " exceed "
+                        + (MAX_BYTES >> 20) + " MB. Use zk ls.");
+            }
+        }
+        Optional<StoredTree> after = lastRead;
+        boolean changed = before.isPresent() && after.isPresent() && !before.equals(after);
+        recording.treeRead(
+                drawn,
+                at,
+                changed ? ZnodeTree.changes(before.get().znodes(), after.get().znodes()) : List.of());
+    }
+
+    private void readTree(ServerSight leader) {
+        NodeId node = leader.node();
+        Zxid committed = leader.lastZxid().orElseThrow();
+        bytesRead = 0;
+        Optional<StoredTree> tree = StoredTree.read(
+                Objects.requireNonNull(logs.get(node)).dataFiles(), file -> dataFile(node, file), committed);
+        if (tree.isEmpty()) {
+            drawn = ZnodeTree.unavailable("The tree is not drawn: no snapshot of " + node + " was found. Use zk ls.");
+            return;
+        }
+        // The first zxid of an epoch is no transaction. Any other may be committed before the leader has written it.
+        boolean complete = committed.counter() == 0 || tree.get().zxid().equals(committed);
+        upToDateWith = complete ? Optional.of(leader) : Optional.empty();
+        lastRead = tree;
+        drawn = ZnodeTree.of(
+                "From the data files of " + node + ", up to zxid " + tree.get().zxid() + "."
+                        + (complete ? "" : " Later transactions are missing there."),
+                tree.get().znodes());
+    }
+
+    private Optional<byte[]> dataFile(NodeId node, String file) {
+        if (bytesRead + cluster.dataFileSize(node, FOLDER + file).orElse(0) > MAX_BYTES) {
+            throw new TooLargeException();
+        }
+        Optional<byte[]> content = cluster.dataFile(node, FOLDER + file);
+        bytesRead += content.map(bytes -> bytes.length).orElse(0);
+        if (bytesRead > MAX_BYTES) {
+            throw new TooLargeException();
+        }
+        return content;
+    }
+
+    private static final class TooLargeException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+}

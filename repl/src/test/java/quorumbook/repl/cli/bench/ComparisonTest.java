@@ -1,0 +1,45 @@
+package quorumbook.repl.cli.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.Progress;
+
+class ComparisonTest {
+    private record Measured(String name, Callable<Double> seconds) implements Contest {
+        @Override
+        public List<Figure> figures() {
+            return List.of(new Figure(name, "a figure", Unit.SECONDS, Optional.empty()));
+        }
+
+        @Override
+        public void prepare(Set<String> wanted, Progress progress) {}
+
+        @Override
+        public Map<String, Double> ours(Set<String> wanted) throws Exception {
+            return Map.of(name, seconds.call());
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void anInterruptedRunHasPrintedTheRowsThatWereMeasured() {
+        StringBuilder printed = new StringBuilder();
+        Comparison comparison = new Comparison(List.of(new Measured("first", () -> 1.25), new Measured("second", () -> {
+            throw new InterruptedException();
+        })));
+
+        assertThatThrownBy(
+                        () -> comparison.hold(Set.of(), 1, Progress.silent(), page -> printed.append(page.plainText())))
+                .isInstanceOf(InterruptedException.class);
+        assertThat(printed).contains("first", "1.25 s").doesNotContain("second");
+    }
+}

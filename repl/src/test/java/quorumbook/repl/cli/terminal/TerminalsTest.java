@@ -1,0 +1,14 @@
+package quorumbook.repl.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TerminalsTest {
+    @ParameterizedTest
+    @CsvSource({"GBK, GBK", "UTF-8, UTF-8", "ANSI_X3.4-1968, UTF-8", "'', UTF-8"})
+    void theTerminalHasTheEncodingOfTheLocaleOrElseUtf8(String ofTheLocale, String used) {
+        assertThat(Terminals.encoding(ofTheLocale).name()).isEqualTo(used);
+    }
+}

@@ -1,0 +1,115 @@
+package quorumbook.repl.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.RuntimeChoice;
+
+/** What {@code /web} does to the workbook's own process and prompt. */
+class WebPromptIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aClickIsEchoedAtThePromptAndAHalfTypedLineReturnsWithItsCursor() throws Exception {
+        assumeTrue(Tmux.isInstalled(), "tmux is not installed: no click was run in a terminal");
+        try (Tmux tmux = Tmux.workbook(folder, RuntimeChoice.PROCESSES)) {
+            see(tmux, "first-steps> ");
+            see(tmux.enter("/goto tree"), "zk1 standalone");
+            URI address = URI.create(Pattern.compile("http://127\\S+")
+                    .matcher(see(tmux.resize(80, 24).enter("/web --no-open"), "until /web stop"))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group());
+
+            see(tmux.type("zk create /hlf").press("Left", "Left"), "tree> zk create /hlf");
+            click(address, "pause");
+            assertThat(see(tmux, "zk1 paused  ")).contains("tree> /pause zk1\n");
+            click(address, "resume");
+            see(tmux, "zk1 resumed  ");
+            see(tmux.enter("a"), "Created /half");
+
+            see(tmux.type("dropped").press("C-c").enter("6 * 7"), "42");
+            Path saved = folder.resolve("saved.jsh");
+            tmux.enter("/save " + saved).enter("/exit");
+            assertThat(Eventually.holds(PATIENCE, tmux::hasEnded)).isTrue();
+            assertThat(Files.readAllLines(saved)).containsSubsequence("/pause zk1", "/resume zk1", "zk create /half");
+        }
+    }
+
+    /** Clicks until the prompt is idle and takes it. */
+    private static void click(URI address, String verb) throws InterruptedException {
+        HttpClient client = HttpClient.newHttpClient();
+        HttpRequest request = HttpRequest.newBuilder(address.resolve("action"))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString("attempt=1&server=zk1&verb=" + verb))
+                .build();
+        assertThat(Eventually.holds(
+                        PATIENCE,
+                        () -> client.send(request, HttpResponse.BodyHandlers.discarding())
+                                        .statusCode()
+                                == 200))
+                .isTrue();
+    }
+
+    private static String see(Tmux tmux, String text) throws InterruptedException {
+        String screen = Eventually.look(
+                        PATIENCE,
+                        Duration.ofMillis(100),
+                        () -> String.join("\n", tmux.screen()) + " ",
+                        all -> all.contains(text.strip()))
+                .last()
+                .orElse("");
+        assertThat(screen).contains(text.strip());
+        return screen;
+    }
+
+    @Test
+    void noClassOfTheWebServerIsLoadedBeforeWebIsTyped() throws Exception {
+        Path output = folder.resolve("output");
+        ProcessBuilder workbook = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-verbose:class",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dquorumbook.home=" + System.getProperty("quorumbook.home"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "quorumbook.repl.Main")
+                .redirectInput(Files.writeString(folder.resolve("script"), "/help\n/help web\n/web stop\n/web\n/exit\n")
+                        .toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        workbook.environment().put("QUORUMBOOK_DATA", folder.resolve("data").toString());
+        workbook.environment().put("QUORUMBOOK_STATE", folder.resolve("state").toString());
+        workbook.environment().put("QUORUMBOOK_RUNTIME", RuntimeChoice.PROCESSES.word());
+        Process process = workbook.start();
+        try {
+            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        } finally {
+            process.destroy();
+        }
+
+        String[] halves = Files.readString(output).split("No page is open", 2);
+        assertThat(halves[0].lines())
+                .noneMatch(line -> line.matches(".*\\] (io\\.javalin|org\\.eclipse\\.jetty|gg\\.jte|kotlin)\\..*"));
+        assertThat(halves[1].lines())
+                .anyMatch(line -> line.contains("] io.javalin.Javalin "))
+                .anyMatch(line -> line.contains("Open your cluster in a browser"));
+        assertThat(process.exitValue()).isZero();
+    }
+}

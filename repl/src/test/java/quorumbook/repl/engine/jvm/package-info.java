@@ -1,0 +1,4 @@
+@NullMarked
+package quorumbook.repl.engine.jvm;
+
+import org.jspecify.annotations.NullMarked;

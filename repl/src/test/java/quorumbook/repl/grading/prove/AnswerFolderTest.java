@@ -1,0 +1,92 @@
+package quorumbook.repl.grading.prove;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.repl.file.WholeFile;
+import quorumbook.repl.workbook.Book;
+
+class AnswerFolderTest {
+    private static final Lab TREE = Catalogue.of(LabId.of("zookeeper/tree"));
+    private static final String WRONG = "// caught by: values-are-exact\n";
+
+    @TempDir
+    Path root;
+
+    private Path write(String name, String text) throws IOException {
+        return WholeFile.write(root.resolve("zookeeper/tree").resolve(name), text);
+    }
+
+    private List<Answer> answers() {
+        return new AnswerFolder(root, Book.in(Path.of(System.getProperty("quorumbook.home")))).answers(TREE);
+    }
+
+    @Test
+    void readsWhatEachAnswerDeclaresAndAddsTheEmptySubmission() throws IOException {
+        write("answer.jsh", "zk ls /");
+        write("._answer.jsh", "left by macOS");
+        write("wrong/typo.jsh", WRONG + "// needs fault: Crash, Pause\n");
+
+        assertThat(answers())
+                .extracting(Answer::name, Answer::expectation, Answer::neededFaults)
+                .containsExactly(
+                        tuple("answer", new Expectation.Passes(), List.of()),
+                        tuple("nothing-done", new Expectation.NoProgress(), List.of()),
+                        tuple("typo", new Expectation.CaughtBy("values-are-exact"), List.of("Crash", "Pause")));
+    }
+
+    @Test
+    void submitsTheLessonsRunBlocksForTheLineThatAsksForThem() throws IOException {
+        write("answer.jsh", "");
+        write("wrong/lesson.jsh", WRONG + Answer.LESSON_LINES);
+
+        Answer lesson = answers().get(2);
+
+        assertThat(lesson.isTheLesson()).isTrue();
+        assertThat(lesson.text()).contains("\nzk ls -R /\n");
+    }
+
+    @Test
+    void anAnswerSavedOnWindowsIsTheSameAnswer() throws IOException {
+        write("answer.jsh", "");
+        Path file = write("wrong/typo.jsh", WRONG + "zk ls /\n");
+        List<Answer> plain = answers();
+
+        Files.writeString(file, "\uFEFF" + WRONG.strip() + "\r\nzk ls /");
+        assertThat(answers()).isEqualTo(plain);
+        Files.writeString(file, WRONG + "zk ls /\n", UTF_16);
+        assertThat(answers()).isEqualTo(plain);
+    }
+
+    @Test
+    void refusesAWrongAnswerThatNamesNoCheckOfTheExercise() throws IOException {
+        write("answer.jsh", "");
+        write("wrong/typo.jsh", "// caught by: values-are-right\n");
+
+        assertThatThrownBy(this::answers).hasMessageContainingAll("typo.jsh:1", "values-are-exact");
+    }
+
+    @Test
+    void refusesAnExerciseWithoutARightAnswer() {
+        assertThatThrownBy(this::answers).hasMessageContainingAll("no right answer", "answer.jsh");
+    }
+
+    @Test
+    void refusesTwoAnswersOfOneName() throws IOException {
+        write("answer.jsh", "");
+        write("wrong/answer.jsh", WRONG);
+
+        assertThatThrownBy(this::answers).hasMessageContaining("'answer' is used twice");
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package quorumbook.repl.jvm;
-
-import org.jspecify.annotations.NullMarked;

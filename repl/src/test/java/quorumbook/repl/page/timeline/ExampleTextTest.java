@@ -1,0 +1,66 @@
+package quorumbook.repl.page.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Sentence;
+
+class ExampleTextTest {
+    private static final Instant AT = Instant.EPOCH;
+    private static final Event CRASH =
+            new Event.Intervened(AT, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "server 1"));
+
+    private static Event request(String operation, String path, String reply) {
+        return new Event.Requested(AT, "client", operation, path, "", false, true, reply);
+    }
+
+    private static ExampleText example(Event.CaseOutcome outcome, List<Event> steps) {
+        List<Event> events =
+                new ArrayList<>(List.of(new Event.Searched(AT, List.of(new Event.SearchedCase("s1", outcome)))));
+        events.addAll(steps);
+        events.add(new Event.Called(AT, "client", "lookup", Event.CallEnd.THREW, "NoNodeException", Optional.empty()));
+        return ExampleText.of(
+                new History(Given.from(1).done(), events), List.of(events.size() - 1), ExampleText.SCREEN_ROWS);
+    }
+
+    @Test
+    void requestsAreNumberedAndTheDisturbanceStandsBetweenThem() {
+        List<Event> steps = List.of(
+                request("getChildren", "/orders-4f2a-1-17", "[s-0000000001]"),
+                CRASH,
+                request("getData", "/orders-4f2a-1-17/s-0000000001", "NoNode"));
+
+        assertThat(example(Event.CaseOutcome.FAILED, steps).text().lines())
+                .containsExactly(
+                        "  1  getChildren /orders    [s-…01]",
+                        "  !  ... server 1 crashes",
+                        "  2  getData /orders/s-…01  NoNode",
+                        "     lookup threw NoNodeException");
+    }
+
+    @Test
+    void aLongCaseFitsOnTheScreenAndKeepsItsDisturbanceAndItsEnd() {
+        List<Event> steps =
+                new ArrayList<>(Collections.nCopies(200, request("getData", "/x".repeat(80), "\033[2J\n".repeat(40))));
+        steps.add(100, CRASH);
+
+        assertThat(example(Event.CaseOutcome.FAILED, steps).text().lines())
+                .hasSizeLessThanOrEqualTo(ExampleText.SCREEN_ROWS)
+                .allSatisfy(line -> assertThat(line).hasSizeLessThan(80).doesNotContain("\033"))
+                .contains("  !  ... server 1 crashes")
+                .endsWith("     lookup threw NoNodeException");
+    }
+
+    @Test
+    void aFailureAfterASearchThatPassedHasNoExample() {
+        assertThat(example(Event.CaseOutcome.PASSED, List.of()).lines()).isEmpty();
+    }
+}

@@ -1,0 +1,132 @@
+package quorumbook.repl.workbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.LabId;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.cluster.config.Versions;
+import quorumbook.labs.history.HistoryFile;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.grading.prove.Recordings;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.run.Replay;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.page.Screen;
+
+/** The files in {@code released/8234cac7/} were written by that commit. Never regenerate them: users have such files. */
+class SecondReleaseDataTest {
+    private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
+    private static final Path RELEASED = HOME.resolve("repl/src/test/resources/released/8234cac7");
+    private static final String NAMING = "zookeeper/naming";
+
+    @TempDir
+    Path temporary;
+
+    @Test
+    void theGradesFolderOpensWholeAndItsReceiptsAreJudgedAsBefore() throws IOException {
+        try (Store store = Store.open(copy("grades"))) {
+            assertThat(store.remarks()).isEmpty();
+            assertThat(store.all())
+                    .extracting(AttemptResult::learner, AttemptResult::exercise, AttemptResult::verdict)
+                    .containsExactlyInAnyOrder(
+                            tuple("right", NAMING, Outcome.PASS),
+                            tuple("right", "zookeeper/tree", Outcome.PASS),
+                            tuple("wrong", NAMING, Outcome.FAIL),
+                            tuple("wrong", "zookeeper/tree", Outcome.SKIPPED));
+            assertThat(store.all())
+                    .filteredOn(result -> result.verdict() != Outcome.SKIPPED)
+                    .allSatisfy(result -> {
+                        Path history = store.receipt(result.attempt())
+                                .orElseThrow()
+                                .history()
+                                .orElseThrow();
+                        assertThat(Replay.changes(result, judged(result.exercise(), history)))
+                                .isEmpty();
+                    });
+        }
+    }
+
+    @Test
+    void theDataFolderGivesTheProgressTheSolutionAndItsHistory() throws IOException {
+        Path data = copy("data");
+        Standing standing =
+                Standing.of(Journal.at(data.resolve("progress.journal")).read());
+        Path history = data.resolve("attempts/zookeeper/naming/20261228-032240-389-1119653040.jsonl");
+
+        assertThat(standing.lesson(NAMING).orElseThrow())
+                .extracting(Standing.Lesson::mark, Standing.Lesson::seed)
+                .containsExactly(Standing.Mark.PASSED, 1119653040L);
+        assertThat(Solutions.in(Optional.of(data.resolve("solutions")))
+                        .of(LessonId.of(NAMING))
+                        .orElseThrow())
+                .contains("String register(");
+        assertThat(judged(NAMING, history).outcome()).isEqualTo(Verdict.Outcome.PASS);
+    }
+
+    @Test
+    void theSavedDefinitionsAreRead() throws IOException {
+        Screen screen = PlainScreen.ofStandardStreams();
+        try (Program program = Program.begin(places(), RuntimeChoice.PROCESSES);
+                Languages languages = Languages.of(program, screen)) {
+            LessonDefinitions definitions =
+                    new LessonDefinitions(Optional.of(copy("data").resolve("definitions")), languages, screen);
+
+            assertThat(definitions.of(LessonId.of(NAMING)))
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains("String register("),
+                            second -> assertThat(second).contains("List<String> lookup("));
+        }
+    }
+
+    @Test
+    void theCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
+        Book book = Book.of(places(), Optional.of(copy("course")));
+        // The servers of that release: a newer version rightly makes a recording stale.
+        Recordings recordings =
+                new Recordings(Recordings.of(HOME, book.course()).trials(), new Versions("3.9.6", "4.3.1", "3.9.2"));
+
+        assertThat(Stream.of("shop/opening", "shop/tickets")
+                        .map(LessonId::of)
+                        .flatMap(id -> new AnswerFolder(book.answers(id), book)
+                                .answers(book.lab(id).orElseThrow()).stream())
+                        .map(recordings::replay))
+                .hasSize(6)
+                .allSatisfy(result ->
+                        assertThat(result.isAsDeclared()).as(result.detail()).isTrue());
+    }
+
+    private Places places() {
+        return new Places(HOME, temporary.resolve("data"), temporary.resolve("state"));
+    }
+
+    /** Opening a folder may write to it. */
+    private Path copy(String folder) throws IOException {
+        try (Stream<Path> files = Files.walk(RELEASED.resolve(folder))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, temporary.resolve(RELEASED.relativize(file)));
+            }
+        }
+        return temporary.resolve(folder);
+    }
+
+    private static Report judged(String exercise, Path history) throws IOException {
+        HistoryFile.Kept kept = HistoryFile.read(history);
+        assertThat(kept.complaints()).isEmpty();
+        return Report.of(Catalogue.of(LabId.of(exercise)), kept.history());
+    }
+}

@@ -1,0 +1,21 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.Conversation.Turn;
+
+@Tag("smoke")
+class CheckCommandIT extends AtADesk {
+    @Test
+    void aLongCheckSaysWhatItIsAtAndThenWhereAClaimBroke() {
+        desk.open(LessonId.of("zookeeper/compare-and-set"));
+
+        assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
+
+        assertThat(screen.phases()).contains("checking: 4 JVMs increment at once");
+        assertThat(screen.text()).containsPattern("where +/timeline [0-9]+ +it broke at moment [0-9]+");
+    }
+}

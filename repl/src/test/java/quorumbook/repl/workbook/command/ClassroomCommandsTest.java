@@ -1,0 +1,78 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import quorumbook.repl.classroom.LocalClass;
+import quorumbook.repl.page.Conversation.Turn;
+
+class ClassroomCommandsTest extends AtADesk {
+    @Test
+    void typedLinesAreSharedOnlyOnRequestAndTakenBackWithTheHand() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            dialogue.submit("/join " + teacher.invitation() + " \"Ana Example\"");
+            eventuallyContains(screen::text, "You have joined the class as Ana Example.");
+            assertThat(screen.text()).contains("your teacher sees");
+            desk.typed("String password = \"hunter2\";");
+
+            dialogue.submit("/ask what is $password?");
+            eventuallyContains(teacher::html, "what is $password?");
+            assertThat(teacher.html()).doesNotContain("hunter2");
+
+            dialogue.submit("/ask --share");
+            eventuallyContains(teacher::html, "hunter2");
+
+            dialogue.submit("/ask --cancel");
+            eventuallyContains(screen::text, "Your hand is lowered.");
+            assertThat(folder.resolve("class/private/learners/1.json"))
+                    .content()
+                    .doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void outsideAClassEachCommandSaysWhatToDo() {
+        assertThat(dialogue.submit("/ask")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/leave")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/join Ana")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/submit --class work")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/join")).isEqualTo(Turn.DONE);
+
+        assertThat(screen.text())
+                .contains(
+                        "Type /join INVITATION NAME",
+                        "/exit ends Quorumbook",
+                        "not an invitation",
+                        "but not both",
+                        "your teacher sees");
+    }
+
+    @Test
+    void aSubmissionCannotJoinAClass() {
+        assertThat(Dialogue.unattended(desk).submit("/join")).isEqualTo(Turn.FAILED);
+
+        assertThat(screen.text()).contains("/join is not allowed in a submission");
+    }
+
+    @Test
+    void unsolvedWorkReplacesAHandInOnlyOnRequest() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            Path handedIn = teacher.submissions().resolve("Ana/zookeeper/tree.jsh");
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            dialogue.submit("/goto tree");
+            desk.typed("zk create /a");
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.DONE);
+            eventuallyContains(screen::text, "Handed in");
+            desk.typed("zk delete /a");
+
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.FAILED);
+            assertThat(handedIn).content().doesNotContain("delete");
+
+            assertThat(dialogue.submit("/submit --class --replace")).isEqualTo(Turn.DONE);
+            eventuallyContains(() -> Files.readString(handedIn), "delete");
+        }
+    }
+}

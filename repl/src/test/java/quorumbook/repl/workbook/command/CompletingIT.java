@@ -1,0 +1,70 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Suggestion;
+
+/** Tab where real servers know how to go on. */
+class CompletingIT extends AtADesk {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @Test
+    void aPathGoesOnBehindAGivenValueThatStaysAsTyped() throws Exception {
+        at("zookeeper/tree");
+        String root = desk.given().value("root");
+        String old = desk.given().value("old");
+
+        assertThat(offered("zk ls $root/")).containsExactly("$root/" + old);
+        assertThat(offered("zk ls ${root}/" + old.charAt(0))).containsExactly("${root}/" + old);
+        assertThat(offered("zk ls " + root + "/")).containsExactly(root + "/" + old);
+        assertThat(offered("zk ls $root/$old/")).isNotEmpty().allMatch(path -> path.startsWith("$root/$old/"));
+        assertThat(offered("zk ls /")).contains("/zookeeper", root);
+    }
+
+    @Test
+    void theServersAreAskedBeforeAnythingWasTyped() throws Exception {
+        desk.open(LessonId.of("zookeeper/tree"));
+
+        assertThat(Eventually.holds(PATIENCE, () -> offered("zk ls /").contains("/zookeeper")))
+                .isTrue();
+        assertThat(offered("zk.getDat")).containsExactly("getData(");
+    }
+
+    @Test
+    void givenValuesAreOfferedAnywhereInAWord() throws Exception {
+        at("zookeeper/tree");
+
+        assertThat(offered("zk ls $ro")).containsExactly("$root");
+        assertThat(offered("zk ls ${ro")).containsExactly("${root}");
+        assertThat(offered("zk ls $root/$ol")).containsExactly("$old");
+    }
+
+    @Test
+    void topicsAreOfferedWhereverOneIsNamed() throws Exception {
+        at("kafka/topics-and-order");
+        assertThat(dialogue.submit("kafka-topics --create --topic parcels")).isEqualTo(Turn.DONE);
+
+        assertThat(offered("kafka-topics --describe --topic p")).containsExactly("parcels");
+        assertThat(offered("kafka-configs --describe --entity-type topics --entity-name "))
+                .contains("parcels");
+        assertThat(offered("kafka-configs --describe --entity-type brokers --entity-name "))
+                .isEmpty();
+    }
+
+    private void at(String lesson) throws InterruptedException {
+        desk.open(LessonId.parse(lesson).orElseThrow());
+        desk.attempt();
+    }
+
+    private List<String> offered(String line) {
+        return dialogue.complete(line, line.length()).stream()
+                .map(Suggestion::text)
+                .toList();
+    }
+}

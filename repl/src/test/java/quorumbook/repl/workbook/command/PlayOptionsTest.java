@@ -1,0 +1,31 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.SideBySide;
+
+class PlayOptionsTest {
+    @Test
+    void optionsComeInAnyOrderAndWithOrWithoutAnEqualsSign() {
+        assertThat(PlayOptions.parse(new Words("--brokers=2 both --servers 5")).cluster())
+                .isEqualTo(new SideBySide(Ensemble.of(5), KRaft.combined(2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            kafka 3     ~ /play does not take '3'
+            --nodes 3   ~ /play does not take '--nodes'
+            --servers   ~ --servers takes a number from 1 to 5.
+            """)
+    void anythingElseIsRefused(String words, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> PlayOptions.parse(new Words(words)).cluster())
+                .withMessageContaining(message);
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.StandardPort;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Languages;
+
+/** A visit to the playground in the middle of an exercise. It passes whether or not ports 2181 and 9092 are free. */
+class PlaygroundIT extends AtADesk {
+    private String outputOf(String text, Turn expected) {
+        int before = screen.text().length();
+        Turn turn = dialogue.submitAll(text);
+        String output = screen.text().substring(before);
+        assertThat(turn).as(output).isEqualTo(expected);
+        return output;
+    }
+
+    private String outputOf(String text) {
+        return outputOf(text, Turn.DONE);
+    }
+
+    @Test
+    void playingChangesNeitherTheAttemptNorTheStoredProgress() throws Exception {
+        Path data = folder.resolve("data");
+        desk.close();
+        desk = new Desk(
+                Book.in(HOME),
+                screen,
+                Optional.of(Journal.at(data.resolve("journal"))),
+                () -> 1,
+                program::clusters,
+                Languages.of(program, screen));
+        desk.open(LessonId.of("zookeeper/tree"));
+        try (PlayMode mode = PlayMode.off(desk, program)) {
+            dialogue = new Dialogue(mode);
+            outputOf("zk create /lesson kept\nint mine = 41");
+            Map<Path, String> stored = contents(data);
+            String submission = Submission.text(desk);
+
+            assertThat(outputOf("/play kafka --brokers 9", Turn.FAILED)).contains("1 to 5");
+            assertThat(mode.isOn()).isFalse();
+            String welcome = outputOf("/play");
+            useBothClusters(mode.desk().attempt().cluster(), welcome);
+            breakAndReset();
+            Cluster last = mode.desk().attempt().cluster();
+            outputOf("/back");
+
+            assertThat(last.conditions().values()).containsOnly(Condition.STOPPED);
+            assertThat(stored).hasSize(2).isEqualTo(contents(data));
+            assertThat(Submission.text(desk)).isEqualTo(submission);
+            assertThat(dialogue.prompt()).isEqualTo("tree> ");
+            assertThat(outputOf("zk get /lesson\nmine + 1")).contains("kept", "42");
+        }
+    }
+
+    private void useBothClusters(Cluster cluster, String welcome) {
+        assertThat(dialogue.prompt()).isEqualTo("play> ");
+        assertThat(welcome).contains(cluster.connectString(), cluster.bootstrapServers());
+        for (StandardPort port : StandardPort.ALL) {
+            assertThat(welcome.contains("Port " + port.number() + " is in use"))
+                    .isEqualTo(cluster.client(port.node()).port() != port.number());
+        }
+        outputOf(welcome.substring(welcome.indexOf("var client"), welcome.indexOf("There is no exercise")));
+        outputOf("producer.send(new ProducerRecord<>(\"from-the-ide\", \"hello\")).get()\nint mine = 0");
+        assertThat(outputOf("client.getChildren(\"/\", false)")).contains("[zookeeper]");
+        assertThat(outputOf("kafka-topics --list")).contains("from-the-ide");
+        for (String command : new String[] {"/check", "/hint", "/answer", "/predict a b", "/skip", "/submit"}) {
+            assertThat(outputOf(command, Turn.FAILED)).contains("has no exercise", "/back");
+        }
+    }
+
+    private void breakAndReset() {
+        outputOf("zk create /played");
+        assertThat(outputOf("/kill zk1 zk2\n/await")).contains("1 of 3 servers are not a majority");
+        outputOf("zkServer.sh start zk1\n/start zk2\n/await\n/isolate zk3\n/rejoin zk3\n/pause zk2\n/resume zk2");
+        assertThat(outputOf("/cluster\n/timeline")).contains("kafka1", "killed");
+        assertThat(outputOf("/stop zk1\n/reset\nzk ls /")).contains("[zookeeper]");
+    }
+
+    private static Map<Path, String> contents(Path folder) throws IOException {
+        Map<Path, String> contents = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                contents.put(file, Files.readString(file));
+            }
+        }
+        return contents;
+    }
+}

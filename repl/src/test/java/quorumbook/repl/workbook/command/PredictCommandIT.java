@@ -1,0 +1,32 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.Conversation.Turn;
+
+@Tag("smoke")
+class PredictCommandIT extends AtADesk {
+    @Test
+    void anUnreadableAnswerIsNotLockedInAndGetsAnExample() {
+        desk.open(LessonId.of("zookeeper/node-kinds"));
+
+        assertThat(dialogue.submit("/predict after-delete seven")).isEqualTo(Turn.FAILED);
+        assertThat(screen.text())
+                .contains("not locked in", "/predict after-delete 42")
+                .doesNotContain("Locked in");
+        dialogue.submit("/predict");
+        assertThat(screen.text()).doesNotContain("Locked in");
+
+        dialogue.submit("int next = 7");
+        int number = List.copyOf(desk.lab().questions().keySet()).indexOf("after-delete") + 1;
+        assertThat(dialogue.submit("/predict " + number + " $next")).isEqualTo(Turn.DONE);
+        assertThat(screen.text()).contains("Locked in: after-delete = 7.");
+        dialogue.submit("/predict after-delete eight");
+        dialogue.submit("/predict");
+        assertThat(screen.text()).contains("Which number does the next one get?  Locked in: 7");
+    }
+}

@@ -1,0 +1,108 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Standing;
+
+/** The journal was written by commit fddade1e, when the lessons had another order: tree is solved, and sessions is open. */
+class ReleasedProgressTest extends AtADesk {
+    private static final String NOT_OPENED = "Earlier lessons that you have not opened yet: ";
+    private static final String SOLVED = "You have already solved this exercise.";
+
+    @BeforeEach
+    void resumeFromTheReleasedJournal() throws IOException {
+        Path journal = Files.copy(
+                HOME.resolve("repl/src/test/resources/released/data/progress.journal"),
+                folder.resolve("progress.journal"));
+        desk.close();
+        desk = new Desk(
+                Book.in(HOME),
+                screen,
+                Optional.of(Journal.at(journal)),
+                () -> 1,
+                () -> {
+                    throw new ClusterException("Moving between lessons needs no servers.");
+                },
+                Languages.of(program, screen));
+        dialogue = new Dialogue(desk);
+        desk.resume();
+    }
+
+    /** Types /next until another lesson opens, and returns the last page. */
+    private String nextLesson() {
+        LessonId before = desk.lesson().id();
+        for (int parts = 0; parts < 50 && desk.lesson().id().equals(before); parts++) {
+            dialogue.submit("/next");
+        }
+        return lastPage();
+    }
+
+    private String lastPage() {
+        return screen.pages().get(screen.pages().size() - 1).plainText();
+    }
+
+    @Test
+    void theSameLessonOpensWithTheSameValuesAndWhatWasSolvedStaysSolved() {
+        assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/sessions"));
+        assertThat(desk.given().seed()).isEqualTo(1181315246L);
+
+        dialogue.submit("/lessons");
+        assertThat(lastPage()).contains("solved  tree ", "opened  sessions ", "new  one-shot-watches ");
+    }
+
+    @Test
+    void nextFollowsTheNewOrderAndNamesALessonThatWasMovedBeforeTheOpenOne() {
+        goToTheEndOfTheChapter();
+
+        String note = nextLesson().lines().findFirst().orElseThrow();
+
+        assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/install"));
+        assertThat(note).startsWith(NOT_OPENED).contains("one-shot-watches").doesNotContain("tree", "sessions");
+    }
+
+    @Test
+    void theNoteIsNotRepeatedWithinAChapter() {
+        goToTheEndOfTheChapter();
+        nextLesson();
+
+        assertThat(nextLesson()).doesNotContain(NOT_OPENED, SOLVED);
+    }
+
+    @Test
+    void aSolvedExerciseIsAnnouncedAndStaysSolvedWhenItIsSkipped() {
+        LessonId tree = LessonId.of("zookeeper/tree");
+        desk.open(desk.book().syllabus().previous(tree).orElseThrow());
+
+        assertThat(nextLesson()).startsWith(SOLVED);
+        dialogue.submit("/skip");
+
+        assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/node-kinds"));
+        assertThat(desk.standing().lesson(tree.toString()).orElseThrow().mark()).isEqualTo(Standing.Mark.PASSED);
+    }
+
+    @Test
+    void aLearnerWhoOpensEveryLessonOfATrackInOrderGetsNoNote() {
+        dialogue.submit("/goto kafka/introduction");
+        while (desk.book().syllabus().next(desk.lesson().id()).isPresent()) {
+            assertThat(nextLesson()).doesNotContain(NOT_OPENED, SOLVED);
+        }
+    }
+
+    private void goToTheEndOfTheChapter() {
+        while (!desk.lesson().id().equals(LessonId.of("zookeeper/persistent-watches"))) {
+            assertThat(nextLesson()).doesNotContain(NOT_OPENED);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Languages;
+
+/** What was typed and not done: by whose fault, whoever judges it must know. */
+class TroubleIT extends AtADesk {
+    private static final Pattern PROCESS = Pattern.compile("process (\\d+) runs");
+
+    @BeforeEach
+    void openAnExercise() {
+        desk.open(LessonId.of("zookeeper/node-kinds"));
+    }
+
+    private void failed(String line) {
+        assertThat(dialogue.submit(line)).as(line).isEqualTo(Turn.FAILED);
+    }
+
+    @Test
+    void whatMakesNoSenseAsThingsAreIsNoTroubleOfOurs() {
+        failed("/start zk1");
+        failed("/start zk9");
+        failed("/logs zk99999999999");
+        failed("zk set -v x /a b");
+        failed("zk ls / | grep -E '('");
+        failed("zk ls / > " + folder);
+        failed("class A extends A {}");
+        failed("/predict no-question 5");
+        assertThat(dialogue.submit("/stop zk1")).isEqualTo(Turn.DONE);
+        failed("/predict after-delete 5");
+        failed("/kill zk1");
+
+        assertThat(desk.trouble()).isEmpty();
+    }
+
+    @Test
+    void aServerThatDoesNotAnswerThoughNobodyHasStoppedItIs() throws Exception {
+        assertThat(dialogue.submit("/restart zk1")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/await")).isEqualTo(Turn.DONE);
+        String server = PROCESS.matcher(screen.text())
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .orElseThrow()
+                .replaceAll("\\D", "");
+        signal("STOP", server);
+        try {
+            failed("/predict after-delete 5");
+        } finally {
+            signal("CONT", server);
+        }
+
+        assertThat(desk.trouble()).get().asString().isNotBlank();
+    }
+
+    @Test
+    void anExceptionOfOursIs() {
+        Screen broken = (Screen) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Screen.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("busy") && arguments[0].equals("looking at the servers")) {
+                        throw new IllegalStateException("a bug");
+                    }
+                    return method.invoke(screen, arguments);
+                });
+        desk.close();
+        desk = new Desk(
+                desk.book(), broken, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
+        dialogue = Dialogue.unattended(desk);
+        openAnExercise();
+
+        failed("/predict after-delete 5");
+
+        assertThat(screen.text()).contains("on our side");
+        assertThat(desk.trouble()).get().asString().contains("a bug");
+    }
+
+    private static void signal(String name, String process) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("kill", "-" + name, process).start().waitFor())
+                .isZero();
+    }
+}

@@ -1,0 +1,108 @@
+package quorumbook.repl.workbook.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URI;
+import java.util.List;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.RemoteCommands;
+import quorumbook.repl.workbook.Typed;
+
+/** The page's HTTP interface, on one ZooKeeper server. */
+class LivePageIT extends WorkbookWithPage {
+    @Test
+    @Tag("smoke")
+    void thePageFollowsTheTreeAndAClickBecomesPartOfTheSubmission() throws Exception {
+        desk.open(LessonId.of("zookeeper/tree"));
+        openPage();
+        // A creation is listed as an event only if the page has read the tree before it.
+        awaitPage("From the data files");
+        type("zk create -e /mine <b>\nzk get -w /mine");
+        awaitPage("/mine", "&lt;b&gt;", "ephemeral, owner 0x", "(you)", "watched by 0x");
+
+        assertThat(click("attempt=1&verb=wipe&server=zk1").get().statusCode()).isEqualTo(400);
+        assertThat(click("attempt=1&verb=kill&server=zk1%0A/exit").get().statusCode())
+                .isEqualTo(400);
+        assertThat(click("attempt=1&verb=kill&server=zk2").get().statusCode()).isEqualTo(400);
+        assertThat(click("attempt=7&verb=kill&server=zk1").get().body()).contains("earlier attempt");
+        var response = click("attempt=1&verb=kill&server=zk1");
+        assertThat(runClick()).isEqualTo("/kill zk1");
+        assertThat(response.get().statusCode()).isEqualTo(200);
+        assertThat(desk.typed().all())
+                .extracting(Typed::text)
+                .endsWith("/kill zk1")
+                .doesNotContain("/web --no-open");
+        awaitPage("zk1 killed", "✕ down");
+
+        type("/web stop");
+        assertThatIOException().isThrownBy(() -> get(address));
+        assertThat(dialogue.remoteCommands()).isEmpty();
+    }
+
+    @Test
+    void theTreeFromTheDataFilesIsTheOneThatAClientSees() throws Exception {
+        desk.open(LessonId.of("zookeeper/tree"));
+        ZooKeeper client = desk.attempt().bench().zooKeeper();
+        client.multi(List.of(create("/kept", CreateMode.PERSISTENT), create("/in-snapshot", CreateMode.CONTAINER)));
+        client.create("/no-data", null, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+        // A server writes a snapshot when it starts.
+        type("/restart zk1\n/await");
+        ZooKeeper again = desk.attempt().bench().zooKeeper();
+        assertThatThrownBy(() ->
+                        again.multi(List.of(create("/rolled-back", CreateMode.PERSISTENT), Op.delete("/absent", -1))))
+                .isInstanceOf(KeeperException.NoNodeException.class);
+        type("zk create -e /closed\nzk close");
+        again.multi(List.of(Op.setData("/kept", "second".getBytes(UTF_8), -1), create("/last", CreateMode.EPHEMERAL)));
+        openPage();
+
+        assertThat(awaitPage(">last<", ">second<", ">v1<", ">in-snapshot<", ">no-data<"))
+                .doesNotContain(">rolled-back<", ">closed<")
+                .as("the past from before /web")
+                .contains("zk1 restarted");
+    }
+
+    private static Op create(String path, CreateMode kind) {
+        return Op.create(path, "first".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, kind);
+    }
+
+    @Test
+    void oneAddressServesLessonsResetsAndThePlaygroundUntilTheWorkbookEnds() throws Exception {
+        desk.open(LessonId.of("zookeeper/tree"));
+        type("zk create /before-reset");
+        openPage();
+        awaitPage(">before-reset<");
+        type("/reset\nzk create /after-reset");
+        assertThat(awaitPage(">after-reset<")).doesNotContain("before-reset");
+        type("/pause zk1\n/resume zk1\n/play zookeeper --servers 1\nzk create /played");
+        assertThat(awaitPage("Playground", ">played<")).doesNotContain("after-reset");
+        type("/back");
+        awaitPage(">after-reset<", "zk1 paused");
+        type("/goto first-steps");
+        awaitPage("This lesson has no servers");
+
+        mode.close();
+        assertThatIOException().isThrownBy(() -> get(address));
+    }
+
+    @Test
+    void theAddressForTheBrowsersCommandLineWorksOnce() throws Exception {
+        try (LivePage page = LivePage.start(desk, () -> desk, new RemoteCommands())) {
+            URI once = page.singleUseAddress();
+
+            assertThat(get(once.resolve("wrong")).statusCode()).isEqualTo(403);
+            assertThat(get(once).headers().firstValue("Location"))
+                    .contains(page.address().toString());
+            assertThat(get(once).statusCode()).isEqualTo(403);
+        }
+    }
+}

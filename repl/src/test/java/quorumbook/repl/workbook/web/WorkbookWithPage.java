@@ -1,0 +1,113 @@
+package quorumbook.repl.workbook.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.Book;
+import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Program;
+import quorumbook.repl.workbook.command.Dialogue;
+import quorumbook.repl.workbook.command.PlayMode;
+
+/** A workbook with real servers as processes, whose prompt is the test's thread. */
+abstract class WorkbookWithPage {
+    static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
+    static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    @TempDir
+    Path folder;
+
+    /** With an answer it counts as attended, as a terminal does. */
+    final CapturingScreen screen = new CapturingScreen("unused");
+
+    Program program;
+    Desk desk;
+    PlayMode mode;
+    Dialogue dialogue;
+    URI address;
+
+    @BeforeEach
+    void startWorkbook() {
+        program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+        desk = new Desk(
+                Book.in(HOME), screen, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
+        mode = PlayMode.off(desk, program);
+        dialogue = new Dialogue(mode);
+    }
+
+    @AfterEach
+    void endWorkbook() {
+        mode.close();
+        desk.close();
+        program.close();
+    }
+
+    void type(String text) {
+        assertThat(dialogue.submitAll(text)).as(screen::text).isEqualTo(Turn.DONE);
+    }
+
+    void openPage() {
+        type("/web --no-open");
+        address = URI.create(Pattern.compile("http://127\\S+")
+                .matcher(screen.text())
+                .results()
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .group());
+    }
+
+    /** Does what an idle prompt does with a click, and returns the command. */
+    String runClick() throws InterruptedException {
+        String command = Eventually.look(PATIENCE, dialogue.remoteCommands().orElseThrow()::take, Optional::isPresent)
+                .value()
+                .orElseThrow();
+        type(command);
+        return command;
+    }
+
+    HttpResponse<String> get(URI uri) throws IOException, InterruptedException {
+        return HTTP.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    CompletableFuture<HttpResponse<String>> click(String form) {
+        return HTTP.sendAsync(
+                HttpRequest.newBuilder(address.resolve("action"))
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(form))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Waits until the page's HTML has all of these. */
+    String awaitPage(String... texts) throws InterruptedException {
+        String html = Eventually.look(
+                        PATIENCE,
+                        Duration.ofMillis(100),
+                        () -> get(address).body(),
+                        page -> Stream.of(texts).allMatch(page::contains))
+                .last()
+                .orElse("");
+        assertThat(html).contains(texts);
+        return html;
+    }
+}
