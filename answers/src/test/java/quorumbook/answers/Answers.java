@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.AnswerFolder;
 import quorumbook.repl.grading.prove.Recordings;
-import quorumbook.repl.workbook.Book;
 
 /** The project's answers, and those that {@code -Dlab} and {@code -Danswers} select. */
 final class Answers {

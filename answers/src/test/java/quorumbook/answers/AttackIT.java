@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.workbook.command.Verdicts;
 
 /**
  * Hostile submissions against the real sandbox. Each is contained, named, and judged as what it is, no answer; and the next
- * submission, a right one on the same servers and by the same examiner, passes as if nothing had been.
+ * submission, a right one on the same servers and by the same runner, passes as if nothing had been.
  */
 class AttackIT {
     private static final long SEED = 4711;

@@ -17,11 +17,11 @@ import quorumbook.labs.Report;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.history.HistoryFile;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.AnswerRun;
 import quorumbook.repl.grading.prove.ProofResult;
-import quorumbook.repl.workbook.command.Submission;
 
 /**
  * Repeats the live proof, with other values for the right answers each time: {@code mvn -Pflake-hunt verify -Dtimes=3}.

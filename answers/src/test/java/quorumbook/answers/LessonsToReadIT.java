@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,14 +11,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Dialogue;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Lessons without an exercise have no answers, so no proof runs what they show. */
 @Tag("smoke")
@@ -40,13 +38,12 @@ class LessonsToReadIT {
     void whatTheyShowWorks(LessonId id) {
         CapturingScreen screen = new CapturingScreen();
         try (Program program = Program.begin(new Places(Answers.HOME, folder, folder), RuntimeChoice.PROCESSES);
-                Desk desk = new Desk(
-                        BOOK, screen, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen))) {
-            desk.open(id);
-            Dialogue dialogue = new Dialogue(desk);
-            for (Block.Run run : desk.lesson().runs()) {
+                Workbook workbook = Workbook.inMemory(program, BOOK, screen, () -> 1)) {
+            workbook.navigator().open(id);
+            PromptConversation dialogue = new PromptConversation(workbook);
+            for (Block.Run run : workbook.lesson().content().runs()) {
                 assertThat(dialogue.submit(run.source()))
-                        .as("%s:%s\n%s", desk.lesson().source(), run.line(), screen.text())
+                        .as("%s:%s\n%s", workbook.lesson().content().source(), run.line(), screen.text())
                         .isEqualTo(Turn.DONE);
             }
         }

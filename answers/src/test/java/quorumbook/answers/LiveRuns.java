@@ -19,9 +19,9 @@ import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.LiveProof;
 import quorumbook.repl.grading.prove.ProofResult;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.workbook.LearnerArchive;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.ToolsArchive;
+import quorumbook.repl.runtime.LearnerArchive;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.ToolsArchive;
 
 /** Runs answers for a test, as {@code ./quorumbook prove} does. {@code -Dbenches=N} sets the number of jobs. */
 final class LiveRuns {

@@ -7,6 +7,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import quorumbook.lessons.Lesson;
+import quorumbook.repl.course.Book;
 
 /**
  * Each rule with the package of test classes that break it. An exception is one more package in the rule, with its reason
@@ -128,6 +130,31 @@ enum Rule {
     PACKAGES_KNOW_EACH_OTHER_ONE_WAY(
             slices().matching("quorumbook.(**)").should().beFreeOfCycles(), "quorumbook.broken.circle"),
 
+    THE_FOLDERS_OF_REPL_DEPEND_ONE_WAY(
+            slices().matching("quorumbook.repl.(*)..").should().beFreeOfCycles(), "quorumbook.repl"),
+
+    AN_ATTEMPT_KNOWS_NO_LESSON_WORKBOOK_OR_CLASSROOM(
+            noClasses()
+                    .that()
+                    .resideInAPackage("quorumbook.repl.attempt..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("quorumbook.repl.workbook..", "quorumbook.repl.classroom..")
+                    .orShould()
+                    .dependOnClassesThat()
+                    .belongToAnyOf(Book.class, Lesson.class),
+            "quorumbook.repl.attempt.broken"),
+
+    /** So a submission cannot reach the commands that read files or open other lessons. */
+    GRADING_KNOWS_NO_WORKBOOK(
+            noClasses()
+                    .that()
+                    .resideInAPackage("quorumbook.repl.grading..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("quorumbook.repl.workbook.."),
+            "quorumbook.repl.grading.broken"),
+
     ONLY_THE_ENGINE_KNOWS_JSHELL(
             noClasses()
                     .that()
@@ -178,7 +205,9 @@ enum Rule {
                     .that()
                     // servers, and the learner's JVM; and whole programs in a terminal, to be timed
                     .resideOutsideOfPackages(
-                            "quorumbook.labs.cluster.process..", "quorumbook.repl.engine.jvm..", "quorumbook.repl.cli.bench..")
+                            "quorumbook.labs.cluster.process..",
+                            "quorumbook.repl.engine.jvm..",
+                            "quorumbook.repl.cli.bench..")
                     // runs keytool, since the JDK has no API that signs a certificate
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.net.tls.ServerIdentity")

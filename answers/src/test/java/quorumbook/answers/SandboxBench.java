@@ -2,29 +2,35 @@ package quorumbook.answers;
 
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examiner;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.SubmissionRunner;
+import quorumbook.repl.runtime.Program;
 
 /** The sandbox with everything that a submission needs, kept for all submissions. */
-record SandboxBench(Program program, Examiner examiner) implements AutoCloseable {
+record SandboxBench(Program program, SubmissionRunner runner) implements AutoCloseable {
     static SandboxBench begin() {
         Program own = Program.begin(
                 Places.ofThisUser(), RuntimeChoice.of(Sandboxes.servers().name()));
         return new SandboxBench(
-                own, new Examiner(Book.in(Answers.HOME), own.clusters(), screen -> Languages.sandboxed(own, screen)));
+                own,
+                new SubmissionRunner(
+                        own,
+                        Book.in(Answers.HOME),
+                        (station, screen) -> Interpreters.sandboxed(own, screen),
+                        Limits.usual()));
     }
 
     Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
-        return examiner.examine(exercise, submission, seed);
+        return runner.runOnce(exercise, submission, seed);
     }
 
     @Override
     public void close() {
-        examiner.close();
+        runner.close();
         program.close();
     }
 }

@@ -20,8 +20,8 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Lint;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.Answer;
-import quorumbook.repl.workbook.Book;
 
 /** Lesson, lab and answers of an exercise lie at equal paths and speak of the same things. */
 class WorkbookIsWholeTest {

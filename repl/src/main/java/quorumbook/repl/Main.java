@@ -55,8 +55,8 @@ public final class Main {
                     RuntimeChoice.named(System.getenv().getOrDefault("QUORUMBOOK_RUNTIME", "auto"));
             // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
             return arguments.length == 0 && choice.isPresent()
-                    ? Workbook.open(choice.get(), new Prompt.Start(Optional.empty(), Optional.empty()))
-                    : Quorumbook.run(arguments, Workbook::open);
+                    ? PromptLauncher.open(choice.get(), new Prompt.Start(Optional.empty(), Optional.empty()))
+                    : Quorumbook.run(arguments, PromptLauncher::open);
         } catch (ClusterException | LessonException e) {
             PlainScreen.ofStandardStreams().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));
             return TROUBLE;

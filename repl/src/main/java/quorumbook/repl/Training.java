@@ -11,8 +11,8 @@ import quorumbook.repl.cli.terminal.MadeTerminal;
 import quorumbook.repl.cli.terminal.NativeLibrary;
 import quorumbook.repl.engine.jvm.Trainee;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.workbook.LearnerArchive;
-import quorumbook.repl.workbook.ToolsArchive;
+import quorumbook.repl.runtime.LearnerArchive;
+import quorumbook.repl.runtime.ToolsArchive;
 
 /**
  * Makes what later starts are quick by, for the launcher: has a workbook sit at a terminal where nobody sits, with nothing of

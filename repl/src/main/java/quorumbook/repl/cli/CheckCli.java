@@ -14,22 +14,21 @@ import picocli.CommandLine.Spec;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.Measurements;
+import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examiner;
+import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.input.SubmissionText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
+import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.GraderLevel;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Measurements;
-import quorumbook.repl.workbook.command.Submission;
-import quorumbook.repl.workbook.command.Verdicts;
 
 /** Runs a submission on a fresh cluster and judges what it leaves. */
 @Command(
@@ -80,9 +79,9 @@ final class CheckCli implements Callable<Integer> {
             throws InterruptedException {
         long drawn = seed.orElseGet(
                 () -> Submission.draw(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
-        try (Examiner examiner = new Examiner(book, program.clusters(), each -> Languages.of(program, each))) {
+        try (SubmissionRunner runner = SubmissionRunner.trusting(program, book)) {
             screen.busy("starting " + book.lab(id).orElseThrow().cluster().describe());
-            Examined examined = examiner.examine(id, submission, drawn);
+            Examined examined = runner.runOnce(id, submission, drawn);
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, limit + "\n"));

@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** What judges here, for the results. */
 final class Engines {

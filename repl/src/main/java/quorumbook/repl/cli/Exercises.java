@@ -11,10 +11,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.labs.Check;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.rubric.Declared;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.RubricException;
-import quorumbook.repl.workbook.Book;
 
 /** Exercises by the names that were given on the command line. */
 final class Exercises {

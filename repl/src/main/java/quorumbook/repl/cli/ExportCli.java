@@ -16,11 +16,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.export.Kit;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
 
 /** Writes what a course's own system needs to call the grader. */
 @Command(

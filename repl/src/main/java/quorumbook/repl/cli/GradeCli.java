@@ -20,6 +20,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.GradeJudging.Judged;
 import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.intake.Earlier;
@@ -41,8 +42,7 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** Judges what a class has handed in, unattended, and keeps every verdict with what it rests on. */
 @Command(

@@ -13,13 +13,13 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
-import quorumbook.repl.grading.run.PaperJudge;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.RetryingGrader;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.run.WorkList;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /**
  * The part of {@code grade} that gives each submission its receipt, on this machine or through a queue. Both return empty
@@ -46,8 +46,8 @@ record GradeJudging(Program program, StoreLedger ledger, Results results, Path o
         Grading grading = new Grading(
                 ledger,
                 results,
-                () -> sandbox.examiner(program, ledger.book(), limits, sideBySide),
-                PaperJudge.timeoutFor(limits.whole()),
+                () -> sandbox.runner(program, ledger.book(), limits, sideBySide),
+                RetryingGrader.timeoutFor(limits.whole()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));
         all.addAll(grading.grade(roll.papers(), sideBySide.all(), WorkList.Shapes.of(ledger.book(), sideBySide)));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.gradebook.Assigned;
@@ -26,7 +27,6 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.VerdictTable;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.workbook.Book;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
 record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen formats, Rubric rubric, GradeClass group) {

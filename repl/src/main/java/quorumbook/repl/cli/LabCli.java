@@ -11,13 +11,13 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Clusters;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Clusters;
+import quorumbook.repl.runtime.Program;
 
 /** Lists the labs, or runs the cluster of one for tools outside the workbook. */
 @Command(

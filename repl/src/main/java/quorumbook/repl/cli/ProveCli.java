@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.prove.Answer;
@@ -30,8 +31,7 @@ import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** Tells an exercise's author whether its right answers pass and its wrong answers are caught. */
 @Command(

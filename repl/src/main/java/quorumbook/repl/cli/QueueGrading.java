@@ -16,7 +16,7 @@ import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /**
  * Runs the coordinator of {@code grade --queue}, and the embedded broker if that is the target.

@@ -12,12 +12,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.workbook.Book;
 
 /** The command line: without a sub-command it opens the prompt. */
 @Command(

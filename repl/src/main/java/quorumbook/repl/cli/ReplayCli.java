@@ -16,20 +16,20 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.grading.run.Examiner;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Replay;
+import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Verdicts;
+import quorumbook.repl.runtime.Program;
 
 /** Judges an attempt again that was graded before: for an appeal, or after a check was corrected. */
 @Command(
@@ -148,9 +148,10 @@ final class ReplayCli implements Callable<Integer> {
 
     private Report again(Receipt kept, LessonId exercise, Program program, Book book, Screen screen)
             throws InterruptedException {
-        try (Examiner examiner = Examiner.at(program.station(), book, sandbox.languages(program), limits(kept))) {
+        try (SubmissionRunner runner =
+                new SubmissionRunner(program, book, sandbox.interpreters(program), limits(kept))) {
             screen.busy("starting " + book.lab(exercise).orElseThrow().cluster().describe());
-            Report report = examiner.examine(
+            Report report = runner.runOnce(
                             exercise, kept.submission().get(), kept.result().seed())
                     .report();
             screen.idle();

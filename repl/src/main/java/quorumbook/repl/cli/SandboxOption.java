@@ -9,19 +9,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.grading.run.AfterAnOutage;
-import quorumbook.repl.grading.run.Examiner;
-import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Runner;
+import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.Station;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.Station;
 
 /** {@code --sandbox} and {@code --trust}: in what a learner's code is locked. */
 final class SandboxOption {
@@ -68,7 +67,7 @@ final class SandboxOption {
         if (isContainer()) {
             try {
                 Cells.need().pull(screen::busy);
-                Languages.sandboxed(program, screen).close();
+                Interpreters.sandboxed(program, screen).close();
             } catch (ClusterException e) {
                 throw orTrust(e);
             } finally {
@@ -88,19 +87,15 @@ final class SandboxOption {
     }
 
     /** The three languages of one submission. */
-    BiFunction<Station, Screen, Languages> languages(Program program) {
+    BiFunction<Station, Screen, Interpreters> interpreters(Program program) {
         return isContainer()
-                ? (station, screen) -> Languages.sandboxed(program, screen)
-                : (station, screen) -> Languages.of(program, station, screen);
+                ? (station, screen) -> Interpreters.sandboxed(program, screen)
+                : (station, screen) -> Interpreters.of(program, station, screen);
     }
 
-    /** An examiner with servers of its own, for one of these jobs. */
-    Examining examiner(Program program, Book book, Limits limits, Jobs jobs) {
-        Examiner examiner = Examiner.at(program.station(), book, languages(program), limits);
-        if (jobs.haveSpares()) {
-            examiner.lookAhead();
-        }
-        return new AfterAnOutage(examiner, program::isServed);
+    /** A runner with servers of its own, for one of these jobs. */
+    Runner runner(Program program, Book book, Limits limits, Jobs jobs) {
+        return new SubmissionRunner(program, book, interpreters(program), limits).withSparesFor(jobs);
     }
 
     boolean isGiven() {

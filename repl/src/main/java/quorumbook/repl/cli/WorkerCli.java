@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.Software;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.Job;
@@ -27,8 +28,7 @@ import quorumbook.repl.net.HostName;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** Judges the jobs of {@code grade --queue} until the process is ended. */
 @Command(
@@ -92,7 +92,7 @@ final class WorkerCli implements Callable<Integer> {
                     GraderVersion.of(Version.own(), book),
                     book,
                     new Results(book, Engines.of(program, sandboxWord, book), Clock.systemUTC()),
-                    limit -> sandbox.examiner(program, book, Limits.usual().withWhole(limit), slots));
+                    limit -> sandbox.runner(program, book, Limits.usual().withWhole(limit), slots));
             screen.show(Page.of(Span.plain("Worker %s judges %d at a time, with servers as %s."
                     .formatted(
                             setup.name(),

@@ -3,8 +3,8 @@ package quorumbook.repl.page;
 import java.util.List;
 import java.util.Optional;
 
-/** What a prompt needs of the desk: the desk thinks, the prompt shows. */
-public interface Conversation {
+/** What a terminal needs of the workbook: it runs input, and supplies completions and the status line. */
+public interface Conversation extends InputRunner {
     /** The prompt to the left of the cursor, such as {@code "tree> "}. */
     String prompt();
 
@@ -14,17 +14,8 @@ public interface Conversation {
     /** Whether Enter should continue on a new line because the Java typed so far is not complete. */
     boolean isUnfinished(String input);
 
-    /** The text cut into the inputs that {@link #submit} takes. */
-    List<String> inputs(String text);
-
     /** Runs each input of a text that was typed or pasted. */
     Turn submitAll(String text);
-
-    /** Runs one input, showing on the screen that the desk was given; returns when it is done or interrupted. */
-    Turn submit(String input);
-
-    /** Stops what {@link #submit} is doing now, from another thread; nothing happens if it does nothing. */
-    void interrupt();
 
     /** Ways to go on from the cursor; quick (an answer from the cluster comes within half a second or not at all). */
     List<Suggestion> complete(String input, int cursor);

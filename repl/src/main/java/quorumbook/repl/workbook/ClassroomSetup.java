@@ -3,9 +3,10 @@ package quorumbook.repl.workbook;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.learner.ClassroomLink;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Screen;
 
-/** Creates a desk's link to a class, with the progress of earlier starts. */
+/** Creates a workbook's link to a class, with the progress of earlier starts. */
 final class ClassroomSetup {
     private ClassroomSetup() {}
 

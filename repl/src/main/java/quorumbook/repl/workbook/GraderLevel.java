@@ -5,11 +5,13 @@ import java.util.Map;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.JavaLevel;
 import quorumbook.repl.engine.Problem;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.runtime.ClassPaths;
 
 /** Warns of Java that works on the learner's JDK and that the grader's older Java would refuse. */
 public final class GraderLevel {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.input.InputReader;
@@ -21,7 +22,7 @@ import quorumbook.repl.page.Span;
  */
 public final class LessonDefinitions {
     private final Optional<Path> folder;
-    private final Languages languages;
+    private final Interpreters interpreters;
     private final Screen screen;
     private final Map<LessonId, List<String>> byLesson = new HashMap<>();
 
@@ -31,9 +32,9 @@ public final class LessonDefinitions {
     private boolean hasWarned;
 
     /** @param folder empty if nothing is to be stored */
-    LessonDefinitions(Optional<Path> folder, Languages languages, Screen screen) {
+    LessonDefinitions(Optional<Path> folder, Interpreters interpreters, Screen screen) {
         this.folder = folder;
-        this.languages = languages;
+        this.interpreters = interpreters;
         this.screen = screen;
     }
 
@@ -47,9 +48,9 @@ public final class LessonDefinitions {
     /** Defines those that the session lacks, or that another lesson has replaced. */
     void restore(LessonId lesson) {
         if (areWaiting(lesson)) {
-            List<String> known = languages.definitions();
+            List<String> known = interpreters.definitions();
             List<String> own = of(lesson);
-            own.stream().filter(each -> !known.contains(each)).forEach(languages::define);
+            own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);
         }
         restored = Optional.of(lesson);
     }
@@ -58,7 +59,7 @@ public final class LessonDefinitions {
         if (!byLesson.containsKey(lesson) && file(lesson).filter(Files::exists).isPresent()) {
             try {
                 String text = StoredFile.text(file(lesson).orElseThrow());
-                byLesson.put(lesson, new InputReader(languages::isUnfinished).split(text));
+                byLesson.put(lesson, new InputReader(interpreters::isUnfinished).split(text));
             } catch (IOException e) {
                 warn("Your Java definitions of this lesson cannot be read (%s).".formatted(e));
             }
@@ -69,7 +70,7 @@ public final class LessonDefinitions {
     /** Takes note of what an input has defined, and forgets what it has replaced. */
     void update(LessonId lesson, String java) {
         List<String> before = of(lesson);
-        List<String> now = languages.definitions().stream()
+        List<String> now = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
                 .toList();
         if (now.equals(before)) {

@@ -1,51 +1,62 @@
 package quorumbook.repl.workbook;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.StandardPort;
-import quorumbook.lessons.Lesson;
-import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.Station;
 
 /**
- * A cluster without an exercise. It has its own desk, servers and JVMs and no journal, so it cannot change the attempt at the
+ * A cluster without an exercise. It has its own session, servers and JVMs and no journal, so it cannot change the attempt at the
  * open lesson or the stored progress.
  */
 public final class Playground implements AutoCloseable {
-    static final Lesson LESSON = new Lesson(new LessonId("playground", "play"), "Playground", List.of(), Path.of(""));
+    public static final LabId ID = LabId.of("playground/play");
 
     private final Station station;
-    private final Desk desk;
+    private final SessionHost host;
+    private final Lab lab;
+    private volatile AttemptSession session;
     private final List<Runnable> occupiedPorts = new ArrayList<>();
 
     /** Starts the servers in the background. */
-    public Playground(Program program, Book book, Screen screen, ClusterSpec cluster) {
+    Playground(Program program, Screen screen, ClusterSpec cluster) {
         station = program.stationOnStandardPorts();
-        desk = new Desk(
-                book.withPlayground(cluster),
-                screen,
-                Optional.empty(),
-                () -> 0,
+        host = new SessionHost(
                 () -> {
                     // The servers of a playground that was killed may still have the standard ports.
                     program.sweep().forEach(sentence -> screen.happened(Page.of(Span.faint(sentence))));
                     return station.clusters();
                 },
-                Languages.of(program, station, screen));
-        desk.open(LESSON.id());
+                Interpreters.of(program, station, screen),
+                screen);
+        lab = new PracticeCluster(ID, cluster);
+        session = host.start(lab, 0);
     }
 
-    public Desk desk() {
-        return desk;
+    AttemptSession session() {
+        return session;
+    }
+
+    /** Starts again on a clean cluster. */
+    public void reset() {
+        freePorts();
+        session = host.start(lab, 0);
     }
 
     /** The standard ports that the cluster wanted, whether it got them or not. */
@@ -58,7 +69,7 @@ public final class Playground implements AutoCloseable {
 
     /** Keeps other programs off the standard ports of servers that are down, until {@link #freePorts}. */
     public void occupyPorts() {
-        Optional<Cluster> ready = desk.attemptNow().map(Attempt::cluster);
+        Optional<Cluster> ready = session.attemptNow().map(Attempt::cluster);
         ready.ifPresent(cluster -> standardPorts(cluster.spec()).stream()
                 .filter(port -> cluster.client(port.node()).port() == port.number())
                 .filter(port -> List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(port.node())))
@@ -75,7 +86,7 @@ public final class Playground implements AutoCloseable {
     @Override
     public void close() {
         try (station) {
-            desk.close();
+            host.close();
         } finally {
             freePorts();
         }

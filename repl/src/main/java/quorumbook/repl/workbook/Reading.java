@@ -3,17 +3,26 @@ package quorumbook.repl.workbook;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.input.Language;
 
 /** The lesson that is open, with the values of this attempt in its text, and how far it has been read. */
-final class Reading {
+public final class Reading {
+    /** One input may be a variation of the example. After two, the learner has moved on. */
+    private static final int INPUTS_TO_DECLINE = 2;
+
+    private static final String TASK_HEADING = "## Your turn";
+
     private final Lesson lesson;
     private final List<Step> steps;
     // The live page reads it from a thread of its own.
     private volatile int step;
     private int offer;
+    private int inputsSinceOffer;
 
     Reading(Lesson lesson, Map<String, String> given, int step) {
         this.lesson = lesson.filledWith(given);
@@ -33,10 +42,6 @@ final class Reading {
         return step;
     }
 
-    boolean isLast() {
-        return step >= steps.size() - 1;
-    }
-
     /** Turns to the next or an earlier step; tells whether there was one. */
     boolean turn(int by) {
         int wanted = step + by;
@@ -45,25 +50,48 @@ final class Reading {
         }
         step = wanted;
         offer = 0;
+        inputsSinceOffer = 0;
         return true;
     }
 
-    /** The next line that the step offers; {@code /next} when it has no more, unless the lesson waits for its check. */
-    Optional<String> offered() {
-        List<String> offers = steps.isEmpty() ? List.of() : steps.get(step).offers();
+    /** The step's next example; {@code /next} after the last, unless the lesson waits for its check. */
+    public Optional<String> offered() {
+        List<String> offers = offers();
         if (offer < offers.size()) {
             return Optional.of(offers.get(offer));
         }
         return offers.contains("/check") ? Optional.empty() : Optional.of("/next");
     }
 
-    /** The offered line was run: the step goes on to its next. */
-    void taken() {
-        offer++;
+    private List<String> offers() {
+        return steps.isEmpty() ? List.of() : steps.get(step).offers();
+    }
+
+    /** Moves past an example that was run, or past all examples once the learner works on something else. */
+    public void entered(String text) {
+        List<String> remaining = offers().stream().skip(offer).toList();
+        boolean isWork = Language.of(text) != Language.COMMAND
+                || Command.in(text).filter(Command::isSaved).isPresent();
+        if (remaining.contains(text)) {
+            offer += remaining.indexOf(text) + 1;
+            inputsSinceOffer = 0;
+        } else if (isWork && ++inputsSinceOffer >= INPUTS_TO_DECLINE) {
+            offer += remaining.contains("/check") ? remaining.indexOf("/check") : remaining.size();
+        }
+    }
+
+    /** The Markdown from "Your turn" up to the checks. Without that heading, the last section before the checks. */
+    public String task() {
+        String text = lesson.blocks().stream()
+                .takeWhile(block -> !(block instanceof Block.CheckHints))
+                .map(Reading::markdown)
+                .collect(Collectors.joining());
+        int heading = text.indexOf(TASK_HEADING);
+        return text.substring(heading >= 0 ? heading : text.lastIndexOf("\n## ") + 1);
     }
 
     /** The current step as Markdown, with its title if it is the first. */
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder(step == 0 ? "# " + lesson.title() + "\n\n" : "");
         if (!steps.isEmpty()) {
             steps.get(step).blocks().forEach(block -> text.append(markdown(block)));

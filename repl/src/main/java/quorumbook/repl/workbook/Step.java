@@ -6,13 +6,13 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 
 /** As much of a lesson as is read at once: prose, and what is to be done after it. */
-record Step(List<Block> blocks) {
-    Step {
+public record Step(List<Block> blocks) {
+    public Step {
         blocks = List.copyOf(blocks);
     }
 
     /** Cuts a lesson behind each group of blocks that ask for something. */
-    static List<Step> of(Lesson lesson) {
+    public static List<Step> of(Lesson lesson) {
         List<Step> steps = new ArrayList<>();
         List<Block> current = new ArrayList<>();
         boolean asked = false;

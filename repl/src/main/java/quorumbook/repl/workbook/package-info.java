@@ -1,7 +1,4 @@
-/**
- * Where the learner is: the lesson, its lab and cluster, the learner's Java, the progress; and what each line that is
- * typed means. Knows nothing of terminals: it returns pages and speaks to a screen.
- */
+/** The learner's open lesson, stored progress and playground. Start at {@code Workbook}. */
 @NullMarked
 package quorumbook.repl.workbook;
 

@@ -15,7 +15,7 @@ import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.room.Curriculum;
-import quorumbook.repl.workbook.Book;
+import quorumbook.repl.course.Book;
 
 /** The built-in course, made-up progress in it, and a clock that a test moves. */
 public final class Fixtures {

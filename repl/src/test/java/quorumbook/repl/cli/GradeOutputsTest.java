@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.format.Case;
 import quorumbook.repl.grading.format.Formats;
@@ -30,7 +31,6 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.workbook.Book;
 
 /** A class that is graded exercise by exercise into one folder. */
 class GradeOutputsTest {

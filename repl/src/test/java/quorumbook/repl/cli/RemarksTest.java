@@ -10,13 +10,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.workbook.Book;
 
 class RemarksTest {
     private static final Book BOOK = Book.in(Path.of(".."));

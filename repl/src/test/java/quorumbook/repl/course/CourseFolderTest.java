@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.workbook.Book;
 
 class CourseFolderTest {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));

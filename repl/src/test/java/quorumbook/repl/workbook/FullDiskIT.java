@@ -55,7 +55,7 @@ class FullDiskIT {
     void progressIsRememberedAndWrittenOnceThereIsSpace() throws Exception {
         Journal journal = Journal.at(disk.folder().resolve("progress.journal"));
         CapturingScreen screen = new CapturingScreen();
-        Diary diary = Diary.of(Optional.of(journal), screen);
+        LearnerProgress diary = LearnerProgress.of(Optional.of(journal), screen);
         diary.write("checked", TREE, "pass");
         List<String> written = new ArrayList<>(List.of("pass"));
         disk.fill();

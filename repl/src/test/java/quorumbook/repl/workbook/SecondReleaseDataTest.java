@@ -18,7 +18,9 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.prove.AnswerFolder;
 import quorumbook.repl.grading.prove.Recordings;
@@ -27,6 +29,7 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.run.Replay;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.runtime.Program;
 
 /** The files in {@code released/8234cac7/} were written by that commit. Never regenerate them: users have such files. */
 class SecondReleaseDataTest {
@@ -82,7 +85,7 @@ class SecondReleaseDataTest {
     void theSavedDefinitionsAreRead() throws IOException {
         Screen screen = PlainScreen.ofStandardStreams();
         try (Program program = Program.begin(places(), RuntimeChoice.PROCESSES);
-                Languages languages = Languages.of(program, screen)) {
+                Interpreters languages = Interpreters.of(program, screen)) {
             LessonDefinitions definitions =
                     new LessonDefinitions(Optional.of(copy("data").resolve("definitions")), languages, screen);
 

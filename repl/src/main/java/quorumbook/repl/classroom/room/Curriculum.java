@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.report.KnownMistakes;
-import quorumbook.repl.workbook.Book;
 
 /**
  * The teacher's course, as far as the class needs it. Ids that a workbook reports count only if they are in it.

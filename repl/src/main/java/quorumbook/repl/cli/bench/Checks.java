@@ -7,13 +7,12 @@ import java.util.Set;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Dialogue;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.command.PromptConversation;
 
 /** From {@code /check} to its verdict, with our answer done where it is installed, else with nothing done. */
 final class Checks implements Contest {
@@ -25,7 +24,7 @@ final class Checks implements Contest {
     private final Book book;
     private final LessonId lesson;
     private final Figure figure;
-    private Optional<Desk> desk = Optional.empty();
+    private Optional<Workbook> workbook = Optional.empty();
 
     Checks(Program program, Book book, Lab lab) {
         this.program = program;
@@ -43,13 +42,12 @@ final class Checks implements Contest {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         CapturingScreen screen = new CapturingScreen();
-        Desk open =
-                new Desk(book, screen, Optional.empty(), () -> SEED, program::clusters, Languages.of(program, screen));
-        desk = Optional.of(open);
-        open.open(lesson, SEED, 0);
-        progress.phase("starting " + open.lab().cluster().describe());
-        open.attempt();
-        Dialogue dialogue = new Dialogue(open);
+        Workbook open = Workbook.inMemory(program, book, screen, () -> SEED);
+        workbook = Optional.of(open);
+        open.navigator().open(lesson, SEED, 0);
+        progress.phase("starting " + open.session().lab().cluster().describe());
+        open.session().attempt();
+        PromptConversation dialogue = new PromptConversation(open);
         progress.phase("doing the exercise");
         for (String input : dialogue.inputs(book.answer(lesson).orElse(""))) {
             dialogue.submit(input);
@@ -61,11 +59,11 @@ final class Checks implements Contest {
 
     @Override
     public Map<String, Double> ours(Set<String> wanted) {
-        Dialogue dialogue = new Dialogue(desk.orElseThrow());
+        PromptConversation dialogue = new PromptConversation(workbook.orElseThrow());
         long begun = System.nanoTime();
         Turn turn = dialogue.submit("/check");
         double seconds = figure.unit().of(System.nanoTime() - begun);
-        if (turn == Turn.LEAVE || desk.get().latestReport().isEmpty()) {
+        if (turn == Turn.LEAVE || workbook.get().session().latestReport().isEmpty()) {
             throw new IllegalStateException("/check came to no verdict");
         }
         return Map.of(figure.name(), seconds);
@@ -73,6 +71,6 @@ final class Checks implements Contest {
 
     @Override
     public void close() {
-        desk.ifPresent(Desk::close);
+        workbook.ifPresent(Workbook::close);
     }
 }

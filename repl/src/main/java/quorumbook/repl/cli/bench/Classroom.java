@@ -17,8 +17,8 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.workbook.Book;
 
 /** The teacher's process, as the launcher starts it, under the load of a large class on loopback. */
 final class Classroom implements Contest {

@@ -18,11 +18,11 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** All contests, held one after the other, each with the table of what it came to. */
 public final class Comparison {

@@ -16,12 +16,11 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Dialogue;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.command.PromptConversation;
 
 /** An exercise with faults, from ready servers to the verdict on our answer, and the parts of that time. */
 final class FaultExercise implements Contest {
@@ -32,7 +31,7 @@ final class FaultExercise implements Contest {
     private final LessonId lesson;
     private final Figure figure;
     private final Map<Part, Tally> parts = new EnumMap<>(Part.class);
-    private Optional<Desk> desk = Optional.empty();
+    private Optional<Workbook> workbook = Optional.empty();
     private long seed;
 
     FaultExercise(Program program, Book book, Lab lab) {
@@ -68,40 +67,44 @@ final class FaultExercise implements Contest {
         progress.phase("making class-data archives where there are none, which takes a minute");
         program.chosen().backend().warm(program.run());
         CapturingScreen screen = new CapturingScreen();
-        desk = Optional.of(new Desk(
-                book, screen, Optional.empty(), () -> ++seed, program::clusters, Languages.of(program, screen)));
+        workbook = Optional.of(Workbook.inMemory(program, book, screen, () -> ++seed));
     }
 
     @Override
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
-        Desk open = desk.orElseThrow();
+        Workbook open = workbook.orElseThrow();
         clearUp(open);
         long begun = System.nanoTime();
-        open.open(lesson);
-        open.attempt();
+        open.navigator().open(lesson);
+        open.session().attempt();
         readyAsForAReader(open);
         add(Part.START, Duration.ofNanos(System.nanoTime() - begun));
         Instant from = Instant.now();
         long ready = System.nanoTime();
-        Dialogue dialogue = new Dialogue(open);
+        PromptConversation dialogue = new PromptConversation(open);
         for (String input : dialogue.inputs(book.answer(lesson).orElseThrow())) {
             dialogue.submit(input);
         }
         dialogue.submit("/check");
         Duration took = Duration.ofNanos(System.nanoTime() - ready);
-        Report report = open.latestReport().orElseThrow(() -> new IllegalStateException("/check came to no verdict"));
+        Report report =
+                open.session().latestReport().orElseThrow(() -> new IllegalStateException("/check came to no verdict"));
         if (report.outcome() != Verdict.Outcome.PASS) {
             throw new IllegalStateException("our answer came to " + report.outcome());
         }
-        Part.of(open.story().events(), from, from.plus(took)).forEach(this::add);
+        Part.of(open.session().historyForDisplay().events(), from, from.plus(took))
+                .forEach(this::add);
         return Map.of(figure.name(), figure.unit().of(took.toNanos()));
     }
 
     /** While somebody reads the lesson, JVMs are forked and warmed. */
-    private void readyAsForAReader(Desk open) throws InterruptedException {
-        open.languages().warmUp();
+    private void readyAsForAReader(Workbook open) throws InterruptedException {
+        open.session().interpreters().warmUp();
         if (!Eventually.holds(
-                FORKING, () -> open.languages().hasForked(open.lab().programs()))) {
+                FORKING,
+                () -> open.session()
+                        .interpreters()
+                        .hasForked(open.session().lab().programs()))) {
             throw new IllegalStateException("no JVMs were forked within " + FORKING.toSeconds() + " s");
         }
     }
@@ -112,15 +115,15 @@ final class FaultExercise implements Contest {
 
     @Override
     public void close() {
-        desk.ifPresent(open -> {
+        workbook.ifPresent(open -> {
             try (open) {
                 clearUp(open);
             }
         });
     }
 
-    /** A desk keeps the files of an attempt, as somebody's work. Ours are nobody's. */
-    private static void clearUp(Desk open) {
-        open.attemptNow().ifPresent(Attempt::clear);
+    /** A workbook keeps the files of an attempt, as somebody's work. Ours are nobody's. */
+    private static void clearUp(Workbook open) {
+        open.session().attemptNow().ifPresent(Attempt::clear);
     }
 }

@@ -15,23 +15,23 @@ import java.util.stream.IntStream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.run.Examiner;
-import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.StoreLedger;
+import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.run.Tried;
 import quorumbook.repl.grading.run.WorkList;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /**
  * A class of our answers, graded as {@code ./quorumbook grade --trust} does it: side by side, from
@@ -46,10 +46,10 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
     /**
      * Grades them.
      *
-     * @param own what is made of each examiner
+     * @param own what is made of each runner
      * @throws ClusterException if one of them did not pass
      */
-    static GradedClass of(List<Paper> papers, Jobs jobs, Program program, Book book, UnaryOperator<Examining> own)
+    static GradedClass of(List<Paper> papers, Jobs jobs, Program program, Book book, UnaryOperator<Runner> own)
             throws IOException, InterruptedException {
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
@@ -66,7 +66,7 @@ record GradedClass(Duration took, List<AttemptResult> results, Spent spent) {
                                     Limits.usual().whole()),
                             tries),
                     new Results(book, engine, Clock.systemUTC()),
-                    () -> own.apply(Examiner.trusting(program, book, jobs)),
+                    () -> own.apply(SubmissionRunner.trusting(program, book).withSparesFor(jobs)),
                     PATIENCE,
                     Grading.Watcher.NONE);
             long begun = System.nanoTime();

@@ -9,14 +9,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.RunResult;
+import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /**
  * How long a grader waits for servers, on average, where each submission spoils them. Each job starts two clusters when the night
@@ -86,28 +86,24 @@ final class GradersWait implements Contest {
     }
 
     /** Notes what the time of one job went into. */
-    private static final class Counting implements Examining {
-        private final Examining own;
+    private static final class Counting implements Runner {
+        private final Runner own;
         private final Queue<Spent> counted;
         private int judged;
 
-        Counting(Examining own, Queue<Spent> counted) {
+        Counting(Runner own, Queue<Spent> counted) {
             this.own = own;
             this.counted = counted;
         }
 
         @Override
-        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
-            Examined examined = own.examine(exercise, submission, seed);
-            if (++judged > UNCOUNTED) {
-                counted.add(examined.spent());
+        public RunResult run(LessonId exercise, String submission, long seed, Runner.Servers servers)
+                throws InterruptedException {
+            RunResult result = own.run(exercise, submission, seed, servers);
+            if (servers == Runner.Servers.REUSED && result instanceof RunResult.Judged run && ++judged > UNCOUNTED) {
+                counted.add(run.examined().spent());
             }
-            return examined;
-        }
-
-        @Override
-        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
-            return own.examineAfresh(exercise, submission, seed);
+            return result;
         }
 
         @Override

@@ -10,11 +10,11 @@ import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examining;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.run.Jobs;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.grading.run.RunResult;
+import quorumbook.repl.grading.run.Runner;
+import quorumbook.repl.runtime.Program;
 
 /**
  * A class that hands in the same exercise, graded as we do it, against each submission on a cluster of its own. The goal is
@@ -86,7 +86,7 @@ final class Grades implements Contest {
         return graded(EACH_OF_THE_OTHER * Jobs.here(), Wasteful::new);
     }
 
-    private Map<String, Double> graded(int papers, UnaryOperator<Examining> own) throws Exception {
+    private Map<String, Double> graded(int papers, UnaryOperator<Runner> own) throws Exception {
         GradedClass graded = GradedClass.of(
                 GradedClass.papers(book, lesson, papers, () -> ++seed), Jobs.usual(papers), program, book, own);
         return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / papers);
@@ -98,15 +98,11 @@ final class Grades implements Contest {
     }
 
     /** Has a new cluster for each submission. */
-    private record Wasteful(Examining own) implements Examining {
+    private record Wasteful(Runner own) implements Runner {
         @Override
-        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
-            return own.examineAfresh(exercise, submission, seed);
-        }
-
-        @Override
-        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
-            return own.examineAfresh(exercise, submission, seed);
+        public RunResult run(LessonId exercise, String submission, long seed, Runner.Servers servers)
+                throws InterruptedException {
+            return own.run(exercise, submission, seed, Runner.Servers.NEW);
         }
 
         @Override

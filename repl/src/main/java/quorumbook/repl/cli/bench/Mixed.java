@@ -11,11 +11,11 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** A learner who hands in our answers to all exercises. */
 final class Mixed implements Contest {

@@ -12,13 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.queue.embedded.EmbeddedBroker;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examiner;
 import quorumbook.repl.grading.run.Jobs;
+import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.net.ListenOptions;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** What the grading queue costs, and how it scales. Jobs only wait, since one machine cannot judge sixteen at full speed. */
 final class QueueSpeed implements Contest {
@@ -61,8 +61,8 @@ final class QueueSpeed implements Contest {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws IOException, InterruptedException {
         Examined sample;
-        try (Examiner examiner = Examiner.trusting(program, book, Jobs.asked(1, 1))) {
-            sample = examiner.examine(EXERCISE, book.answer(EXERCISE).orElseThrow(), 1);
+        try (SubmissionRunner runner = SubmissionRunner.trusting(program, book).withSparesFor(Jobs.asked(1, 1))) {
+            sample = runner.runOnce(EXERCISE, book.answer(EXERCISE).orElseThrow(), 1);
         }
         EmbeddedBroker started = EmbeddedBroker.start(
                 program, new ListenOptions(InetAddress.getByName("127.0.0.1"), Optional.of(0), Optional.empty()));

@@ -24,7 +24,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.reset.Reset;
-import quorumbook.repl.workbook.Clusters;
+import quorumbook.repl.runtime.Clusters;
 
 /** From the end of an attempt that hurt nothing to the beginning of the next, against the same on a new cluster. */
 final class Resets implements Contest {

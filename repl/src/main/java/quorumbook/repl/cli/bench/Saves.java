@@ -15,13 +15,12 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Dialogue;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.command.PromptConversation;
 
 /** From saving a file that {@code /watch} follows to the verdict on it: our answer where it is installed, else nothing. */
 final class Saves implements Contest {
@@ -35,7 +34,7 @@ final class Saves implements Contest {
     private final Figure figure;
     private final CapturingScreen screen = new CapturingScreen();
     private final Path file;
-    private Optional<Desk> desk = Optional.empty();
+    private Optional<Workbook> workbook = Optional.empty();
     private Optional<Watching> watching = Optional.empty();
     private int saved;
 
@@ -56,12 +55,12 @@ final class Saves implements Contest {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        Desk open = new Desk(book, screen, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
-        desk = Optional.of(open);
-        open.open(lesson);
-        progress.phase("starting " + open.lab().cluster().describe());
-        open.attempt();
-        Dialogue dialogue = new Dialogue(open);
+        Workbook open = Workbook.inMemory(program, book, screen, () -> 1);
+        workbook = Optional.of(open);
+        open.navigator().open(lesson);
+        progress.phase("starting " + open.session().lab().cluster().describe());
+        open.session().attempt();
+        PromptConversation dialogue = new PromptConversation(open);
         watching = Optional.of(
                 new Watching(dialogue, CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file))));
         progress.phase("saving it for the first time");
@@ -79,7 +78,7 @@ final class Saves implements Contest {
         awaitRest();
         double seconds = figure.unit().of(System.nanoTime() - begun);
         Outcome due = answer.isPresent() ? Outcome.PASS : Outcome.FAIL;
-        if (desk.flatMap(Desk::latestReport)
+        if (workbook.flatMap(open -> open.session().latestReport())
                 .filter(report -> report.outcome() == due)
                 .isEmpty()) {
             throw new IllegalStateException("the saved file did not come to the verdict that is due");
@@ -104,10 +103,10 @@ final class Saves implements Contest {
     @Override
     public void close() {
         watching.ifPresent(Watching::stop);
-        desk.ifPresent(Desk::close);
+        workbook.ifPresent(Workbook::close);
     }
 
-    private record Watching(Dialogue dialogue, CompletableFuture<Turn> end) {
+    private record Watching(PromptConversation dialogue, CompletableFuture<Turn> end) {
         /** By Ctrl-C, again and again: the first one may still meet a check. */
         void stop() {
             try {

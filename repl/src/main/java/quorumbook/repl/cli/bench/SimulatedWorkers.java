@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.queue.CommandConfig;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.Job;
@@ -32,17 +33,17 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Course;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.RunResult;
+import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.workbook.Book;
 
 /**
- * Grades a class through a real queue, with workers whose examiners only wait.
+ * Grades a class through a real queue, with workers whose runners only wait.
  *
- * @param sample what every examiner returns
+ * @param sample what every runner returns
  */
 record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Examined sample) {
     /** From the start of the first job to the last receipt. */
@@ -111,17 +112,13 @@ record SimulatedWorkers(EmbeddedBroker broker, Book book, LessonId exercise, Exa
         }
     }
 
-    private record Waiting(Duration time, Examined sample, Stopwatch watch) implements Examining {
+    private record Waiting(Duration time, Examined sample, Stopwatch watch) implements Runner {
         @Override
-        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
+        public RunResult run(LessonId exercise, String submission, long seed, Runner.Servers servers)
+                throws InterruptedException {
             watch.first.compareAndSet(0, System.nanoTime());
             Eventually.look(time, time, () -> false, Boolean::booleanValue);
-            return sample;
-        }
-
-        @Override
-        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
-            return examine(exercise, submission, seed);
+            return new RunResult.Judged(sample);
         }
 
         @Override

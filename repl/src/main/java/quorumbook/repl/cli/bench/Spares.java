@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
-import quorumbook.repl.workbook.Clusters;
+import quorumbook.repl.runtime.Clusters;
 
 /** From the end of an attempt that spoilt its servers to the beginning of the next, while a spare stands ready. */
 final class Spares implements Contest {

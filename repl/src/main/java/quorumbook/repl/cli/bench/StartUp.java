@@ -15,8 +15,8 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.workbook.LearnerArchive;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.LearnerArchive;
+import quorumbook.repl.runtime.Program;
 
 /** From {@code exec} to the first prompt, and to the first answer; against the JDK's own {@code jshell}. */
 final class StartUp implements Contest {

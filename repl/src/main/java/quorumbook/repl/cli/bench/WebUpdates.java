@@ -28,12 +28,11 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.RemoteCommands;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Playground;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.web.LivePage;
 
 /** From a change in the cluster to the server-sent event of {@code /web} that shows it. */
@@ -78,11 +77,10 @@ final class WebUpdates implements Contest {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("starting a playground");
-        Playground playground =
-                new Playground(program, book, screen, new SideBySide(Ensemble.standalone(), KRaft.combined(1)));
-        cleanUp.add(0, playground::close);
-        Desk desk = playground.desk();
-        attempt = Optional.of(desk.attempt());
+        Workbook workbook = Workbook.inMemory(program, book, screen, () -> 0);
+        cleanUp.add(0, workbook::close);
+        workbook.startPlayground(new SideBySide(Ensemble.standalone(), KRaft.combined(1)));
+        attempt = Optional.of(workbook.session().attempt());
         attempt.get()
                 .bench()
                 .admin()
@@ -94,7 +92,7 @@ final class WebUpdates implements Contest {
                 new StringSerializer(),
                 new StringSerializer()));
         cleanUp.add(0, producer.get()::close);
-        LivePage live = LivePage.start(desk, () -> desk, new RemoteCommands());
+        LivePage live = LivePage.start(workbook, new RemoteCommands());
         cleanUp.add(0, live::close);
         listen(live.address().resolve("events"));
         ours(wanted);

@@ -4,8 +4,8 @@ import java.util.Optional;
 import quorumbook.repl.engine.jvm.ChildJvm;
 
 /**
- * The JVM of Kafka's tools between two desks: to start one and to load a tool's classes takes far longer than most tools
- * run. Only one in which nothing of the last desk's runs on is to be given back.
+ * The JVM of Kafka's tools between two users: to start one and to load a tool's classes takes far longer than most tools
+ * run. Only one in which nothing of the last user's runs on is to be given back.
  */
 public final class WarmTools implements AutoCloseable {
     // Guarded by this.

@@ -14,10 +14,10 @@ import quorumbook.labs.Lab;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.NotTextException;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.command.Submission;
 
 /** Reads the answers of exercises: right ones from {@code TRACK/NAME/*.jsh}, wrong ones from {@code wrong/} below it. */
 public record AnswerFolder(Path root, Book book) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.Report;
+import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.file.WholeFile;
-import quorumbook.repl.workbook.command.Verdicts;
 
 /**
  * The text that a learner sees for a wrong answer, as its author has read and approved it. For the answer that runs the

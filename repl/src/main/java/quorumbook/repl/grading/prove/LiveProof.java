@@ -15,19 +15,19 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.ProofResult.Status;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examiner;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.grading.run.Tried;
 import quorumbook.repl.grading.run.WorkList;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /**
  * Runs answers on real servers. It hands them to the grader, so they are scheduled, limited and retried exactly as a
@@ -89,7 +89,7 @@ public record LiveProof(Program program, Book book, int jobs) {
         Grading grading = new Grading(
                 new Collector(papers, runtime, listener),
                 new Results(book, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
-                () -> Examiner.trusting(program, book, parallel),
+                () -> SubmissionRunner.trusting(program, book).withSparesFor(parallel),
                 TIMEOUT,
                 Grading.Watcher.NONE);
         int judged = grading.grade(List.copyOf(papers.keySet()), parallel.all(), WorkList.Shapes.of(book, parallel))

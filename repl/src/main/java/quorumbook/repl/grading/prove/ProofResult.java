@@ -3,7 +3,7 @@ package quorumbook.repl.grading.prove;
 import java.util.Optional;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict.Outcome;
-import quorumbook.repl.workbook.command.Verdicts;
+import quorumbook.repl.attempt.command.Verdicts;
 
 /**
  * Whether one answer came out as it declares.

@@ -3,9 +3,9 @@ package quorumbook.repl.grading.queue;
 import java.util.Optional;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.workbook.Book;
 
 /**
  * What a worker and a coordinator must have in common to come to the same verdicts. Both parts fit into a topic's name.

@@ -29,10 +29,6 @@ public record Examined(
         serverLogs = Map.copyOf(serverLogs);
     }
 
-    Examined with(String shown) {
-        return new Examined(report, shown, failed, limits, took, spent, serverLogs);
-    }
-
     Examined with(Spent all) {
         return new Examined(report, transcript, failed, limits, took, all, serverLogs);
     }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /**
- * Papers judged by several examiners side by side, each verdict kept as soon as it is there. What a run before has judged is
+ * Papers judged by several runners side by side, each verdict kept as soon as it is there. What a run before has judged is
  * not judged again; where nobody could tell, be it one check of many, it is tried once more on a cluster that nobody has used.
  */
 public final class Grading {
@@ -25,8 +25,8 @@ public final class Grading {
 
     private final Ledger ledger;
     private final Results results;
-    private final Supplier<Examining> hiring;
-    private final Duration patience;
+    private final Supplier<Runner> runners;
+    private final Duration timeout;
     private final Watcher watcher;
     private final AtomicInteger working = new AtomicInteger();
     /** Open once everything is judged, or it was stopped. */
@@ -74,14 +74,14 @@ public final class Grading {
     }
 
     /**
-     * @param hiring one more examiner, with clusters of its own
-     * @param patience how long one paper may take in all before its examiner is given up
+     * @param runners one more runner, with clusters of its own
+     * @param timeout how long one paper may take in all before its runner is given up
      */
-    public Grading(Ledger ledger, Results results, Supplier<Examining> hiring, Duration patience, Watcher watcher) {
+    public Grading(Ledger ledger, Results results, Supplier<Runner> runners, Duration timeout, Watcher watcher) {
         this.ledger = ledger;
         this.results = results;
-        this.hiring = hiring;
-        this.patience = patience;
+        this.runners = runners;
+        this.timeout = timeout;
         this.watcher = watcher;
     }
 
@@ -164,7 +164,7 @@ public final class Grading {
 
     private void work(int worker, WorkList list) {
         try (Keeper keeper = new Keeper();
-                PaperJudge judge = new PaperJudge(results, hiring, patience, this::isStopped)) {
+                RetryingGrader judge = new RetryingGrader(results, runners, timeout, this::isStopped)) {
             Optional<Paper> paper = list.next(worker);
             while (paper.isPresent() && !isStopped() && standstill().isEmpty()) {
                 begin(worker, paper.get());
@@ -205,7 +205,7 @@ public final class Grading {
     }
 
     /** Tells why there were no servers to judge it on, if there were none. */
-    private Optional<String> judge(PaperJudge judge, Keeper keeper, Paper paper) throws InterruptedException {
+    private Optional<String> judge(RetryingGrader judge, Keeper keeper, Paper paper) throws InterruptedException {
         Tried tried = judge.judge(paper);
         spend(tried.spent());
         keeper.keep(() -> keep(paper, tried));

@@ -12,13 +12,13 @@ import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.workbook.Book;
 
 /** Writes down, as the one result that all formats are made from, what became of a submission. */
 public final class Results {
@@ -41,6 +41,16 @@ public final class Results {
 
     Lab lab(Paper paper) {
         return book.lab(paper.exercise()).orElseThrow();
+    }
+
+    /** Blames the infrastructure for every run that was not judged. */
+    Tried of(Paper paper, RunResult run, boolean again) {
+        AttemptResult result = run instanceof RunResult.NotJudged failure
+                ? troubled(paper, failure.reason(), again)
+                : judged(paper, run.evidence().orElseThrow(), again);
+        Optional<String> withoutServers =
+                run instanceof RunResult.NoServers none ? Optional.of(none.reason()) : Optional.empty();
+        return new Tried(result, run.evidence(), withoutServers, Optional.empty());
     }
 
     /** The result of a try that came to a report. */
@@ -75,7 +85,7 @@ public final class Results {
     /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
     public Tried unwritable(Paper paper, Tried tried, Throwable failure) {
         String why = "It was judged, and what was seen could not be written down (" + failure + ").";
-        return Tried.troubled(troubled(paper, why, tried.result().again()), failure);
+        return of(paper, new RunResult.Crashed(why), tried.result().again());
     }
 
     /** There is no text to judge: nothing was handed in, or what was is not to be taken, or cannot be read here. */

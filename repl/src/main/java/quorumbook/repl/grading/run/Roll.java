@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.command.Submission;
 
 /**
  * All learners times all exercises: what is to be judged, and what cannot be.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -11,7 +12,6 @@ import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.Task;
-import quorumbook.repl.workbook.Book;
 
 /**
  * Verdicts kept in an output folder, each with what it rests on.

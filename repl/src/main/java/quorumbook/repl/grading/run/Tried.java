@@ -1,7 +1,6 @@
 package quorumbook.repl.grading.run;
 
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Outcome;
@@ -15,20 +14,6 @@ import quorumbook.repl.grading.result.Outcome;
  */
 public record Tried(
         AttemptResult result, Optional<Examined> seen, Optional<String> withoutServers, Optional<Tried> other) {
-    static Tried judged(AttemptResult result, Examined seen) {
-        return new Tried(result, Optional.of(seen), Optional.empty(), Optional.empty());
-    }
-
-    /** @param why it came to no verdict */
-    static Tried troubled(AttemptResult result, @Nullable Throwable why) {
-        return new Tried(
-                result,
-                why instanceof DoubtException doubt ? Optional.of(doubt.seen()) : Optional.empty(),
-                why instanceof NoServersException none
-                        ? Optional.of(String.valueOf(none.getMessage()))
-                        : Optional.empty(),
-                Optional.empty());
-    }
 
     /** What made one check unknown may have made another one fail. */
     boolean isWhole() {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.HandInstalled;
-import quorumbook.repl.workbook.Book;
+import quorumbook.repl.course.Book;
 
 /**
  * Papers that wait to be judged, by the shape of the cluster that they want: who has a cluster gets papers for it as long as

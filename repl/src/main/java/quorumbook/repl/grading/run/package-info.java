@@ -1,7 +1,4 @@
-/**
- * Submissions judged without anyone at the prompt: the same desk, the same dialogue, a screen that remembers. Knows nothing
- * of terminals.
- */
+/** Grades submissions: {@code Grading} calls {@code RetryingGrader}, which calls {@code SubmissionRunner}. */
 @NullMarked
 package quorumbook.repl.grading.run;
 

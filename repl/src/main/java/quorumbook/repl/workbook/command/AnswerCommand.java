@@ -1,38 +1,27 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.Optional;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Workbook;
 
 /** Shows our answer to the exercise. */
-final class AnswerCommand implements Command {
-    @Override
-    public String name() {
-        return "answer";
-    }
+final class AnswerCommand implements CommandHandler<Workbook> {
 
     @Override
-    public String usage() {
-        return "/answer";
-    }
-
-    @Override
-    public String about() {
-        return "show a solution to this exercise";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
-        if (!desk.book().syllabus().showsAnswers()) {
+    public Reply run(Workbook workbook, Words words) throws Exception {
+        if (!workbook.book().syllabus().showsAnswers()) {
             return Reply.refused("/answer is turned off in this course. Try /hint.");
         }
-        Optional<String> answer = desk.book().answer(desk.lesson().id());
+        Optional<String> answer = workbook.book().answer(workbook.lesson().id());
         if (answer.isEmpty()) {
             return Reply.refused("No solution is available for this lesson. Try /hint, or /skip to move on.");
         }
-        desk.note("answer", "");
+        workbook.lesson().note("answer", "");
         return Reply.done(Page.writing()
                 .line(Span.plain("This is one possible solution. You can type it in, or write your own:"))
                 .verbatim(Tone.CODE, answer.get())

@@ -6,10 +6,15 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.Vocabulary;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.Nodes;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.attempt.command.ZkServerScript;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Suggestion;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Vocabulary;
+import quorumbook.repl.workbook.Workbook;
 
 /** Ways to go on from the cursor: commands and what they take, given values, and what the three languages know. */
 final class Completing {
@@ -18,10 +23,13 @@ final class Completing {
 
     private static final Set<String> TAKE_A_TOPIC = Set.of("--topic", "--topic-list", "--input-topic");
 
-    private final Desk desk;
+    private final Workbook workbook;
 
-    Completing(Desk desk) {
-        this.desk = desk;
+    private final PromptCommands commands;
+
+    Completing(Workbook workbook, PromptCommands commands) {
+        this.commands = commands;
+        this.workbook = workbook;
     }
 
     List<Suggestion> of(String input, int cursor, Language language) {
@@ -54,20 +62,20 @@ final class Completing {
     }
 
     private Vocabulary vocabulary() {
-        return desk.vocabulary();
+        return workbook.session().vocabulary();
     }
 
     private List<Suggestion> command(String before) {
         int slash = before.indexOf('/');
         int word = wordStart(before);
         if (word <= slash) {
-            return Commands.beginningWith(before.substring(slash + 1)).stream()
-                    .map(command -> new Suggestion(slash, "/" + command.name(), true, "", command.about()))
+            return Command.beginningWith(before.substring(slash + 1)).stream()
+                    .map(command -> new Suggestion(slash, "/" + command.word(), true, "", command.about()))
                     .toList();
         }
         Words typed = new Words(before.substring(slash + 1, word));
-        return Commands.find(typed.first())
-                .map(command -> command.choices(desk, new Words(typed.rest())))
+        return Command.find(typed.first())
+                .map(command -> commands.choices(command, new Words(typed.rest())))
                 .orElse(List.of())
                 .stream()
                 .filter(choice -> choice.startsWith(before.substring(word)))
@@ -78,7 +86,7 @@ final class Completing {
     private List<Suggestion> given(Matcher begun) {
         String name = begun.group(2) == null ? "" : begun.group(2);
         String end = begun.group(1).isEmpty() ? "" : "}";
-        return desk.given().values().entrySet().stream()
+        return workbook.session().given().values().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(name))
                 .map(entry -> new Suggestion(
                         begun.start(),
@@ -108,8 +116,8 @@ final class Completing {
         if (slash < 0) {
             return List.of();
         }
-        String parent =
-                Submission.particular(begun.substring(0, slash), desk.given().values());
+        String parent = Submission.particular(
+                begun.substring(0, slash), workbook.session().given().values());
         return vocabulary().children(parent.isEmpty() ? "/" : parent).stream()
                 .filter(child -> child.startsWith(begun.substring(slash + 1)))
                 .map(child -> new Suggestion(word, begun.substring(0, slash + 1) + child, false, "", ""))
@@ -122,7 +130,7 @@ final class Completing {
             return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);
         }
         Stream<String> choices = typed.stream().anyMatch(ZkServerScript.ACTIONS::contains)
-                ? Nodes.names(desk).stream().filter(node -> node.startsWith("zk"))
+                ? Nodes.names(workbook.session()).stream().filter(node -> node.startsWith("zk"))
                 : ZkServerScript.ACTIONS.stream();
         return beginningWith(choices, before.substring(word), word);
     }
@@ -141,7 +149,7 @@ final class Completing {
             return partitions(begun, word);
         }
         if (wantsTopic(typed)) {
-            return beginningWith(Topics.of(desk).stream(), begun, word);
+            return beginningWith(Topics.of(workbook.session()).stream(), begun, word);
         }
         // Some tools are told what to do by a word, once: kafka-metadata-quorum describe.
         List<String> verbs =
@@ -155,8 +163,9 @@ final class Completing {
     /** For kafka-dump-log: first a broker, then a topic on it, up to the number of the partition. */
     private List<Suggestion> partitions(String begun, int word) {
         Stream<String> names = begun.contains("/")
-                ? Topics.of(desk).stream().map(topic -> begun.substring(0, begun.indexOf('/') + 1) + topic + "-")
-                : Nodes.names(desk).stream()
+                ? Topics.of(workbook.session()).stream()
+                        .map(topic -> begun.substring(0, begun.indexOf('/') + 1) + topic + "-")
+                : Nodes.names(workbook.session()).stream()
                         .filter(node -> node.startsWith("kafka"))
                         .map(node -> node + "/");
         return names.filter(each -> each.startsWith(begun))

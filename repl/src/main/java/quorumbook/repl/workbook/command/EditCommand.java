@@ -4,68 +4,69 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.regex.Pattern;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.NormalizedText;
-import quorumbook.repl.workbook.Desk;
 import quorumbook.repl.workbook.Draft;
 import quorumbook.repl.workbook.LessonDefinitions;
-import quorumbook.repl.workbook.Typed;
+import quorumbook.repl.workbook.Playground;
+import quorumbook.repl.workbook.Workbook;
 
 /** Edits text in a full-screen editor and runs it. */
-final class EditCommand implements Command {
-    @Override
-    public String name() {
-        return "edit";
-    }
+final class EditCommand implements CommandHandler<Workbook> {
+    private final Map<LessonId, Draft> lessonDrafts = new HashMap<>();
+    private final Map<Playground, Draft> playgroundDrafts = new WeakHashMap<>();
 
-    @Override
-    public String usage() {
-        return "/edit [FILE]";
-    }
-
-    @Override
-    public String about() {
-        return "write code in an editor, then run it";
-    }
-
-    private String before(Desk desk, Words words) throws InterruptedException {
+    private String before(Workbook workbook, Words words) throws InterruptedException {
         if (words.isEmpty()) {
-            return draft(desk);
+            return draft(workbook);
         }
         Path file = words.path();
         try {
-            return Files.exists(file) ? SavedText.read(file) : starter(desk);
+            return Files.exists(file) ? SavedText.read(file) : starter(workbook);
         } catch (IOException e) {
             throw new IllegalArgumentException("Cannot read %s (%s).".formatted(file, e.getMessage()), e);
         }
     }
 
-    private static String starter(Desk desk) {
-        return desk.book().starter(desk.lesson().id()).orElse("");
+    private static String starter(Workbook workbook) {
+        return workbook.playground().isPresent()
+                ? ""
+                : workbook.book().starter(workbook.lesson().id()).orElse("");
     }
 
     /** The text of this lesson's last edit, with its comments and layout, and what was defined since. */
-    private static String draft(Desk desk) throws InterruptedException {
-        Draft draft = desk.draft();
-        List<String> newer = desk.definitions().stream()
+    private String draft(Workbook workbook) throws InterruptedException {
+        Draft draft = workbook.playground()
+                .map(each -> playgroundDrafts.getOrDefault(each, Draft.EMPTY))
+                .orElseGet(() -> lessonDrafts.getOrDefault(workbook.lesson().id(), Draft.EMPTY));
+        List<String> newer = workbook.definitions().stream()
                 .filter(each -> !draft.definitions().contains(each))
                 .toList();
         String text = draft.text() + InputReader.write(newer);
-        return text.isBlank() ? starter(desk) : text;
+        return text.isBlank() ? starter(workbook) : text;
     }
 
     /** Leaves out what has run, so that the next edit does not run it again. Definitions and Java with errors stay. */
-    private static void keepDraft(Desk desk, String edited) throws InterruptedException {
-        List<String> definitions = desk.definitions();
-        List<String> accepted = desk.typed().all().stream().map(Typed::text).toList();
+    private void keepDraft(Workbook workbook, String edited) throws InterruptedException {
+        List<String> definitions = workbook.definitions();
+        List<String> accepted =
+                workbook.session().typed().all().stream().map(Typed::text).toList();
         String text = "\n" + NormalizedText.of(edited).text().strip() + "\n";
-        for (String each : new InputReader(desk.languages()::isUnfinished).split(edited)) {
+        for (String each : new InputReader(workbook.session().interpreters()::isUnfinished).split(edited)) {
             String input = each.strip();
             boolean stays = Language.of(input) == Language.JAVA
                     && (!accepted.contains(input)
@@ -74,13 +75,19 @@ final class EditCommand implements Command {
                 text = text.replaceFirst("\n" + Pattern.quote(each.stripTrailing()) + "[ \t]*\n", "\n");
             }
         }
-        desk.keep(new Draft(text.substring(1), definitions));
+        Draft draft = new Draft(text.substring(1), definitions);
+        workbook.playground()
+                .ifPresentOrElse(
+                        each -> playgroundDrafts.put(each, draft),
+                        () -> lessonDrafts.put(workbook.lesson().id(), draft));
     }
 
     @Override
-    public Reply run(Desk desk, Words words) throws Exception {
+    public Reply run(Workbook workbook, Words words) throws Exception {
+        // If this ends another attempt, the learner must be asked before writing anything.
+        workbook.session().start();
         String name = words.isEmpty() ? "quorumbook" : words.text();
-        Optional<String> text = desk.screen().edit(name, before(desk, words));
+        Optional<String> text = workbook.screen().edit(name, before(workbook, words));
         if (text.isEmpty()) {
             return Reply.refused(
                     "Nothing was saved, so nothing was run. If no editor opened, write a file and run it with /open FILE.");
@@ -94,7 +101,7 @@ final class EditCommand implements Command {
             if (once.hasNext()) {
                 return Optional.of(once.next());
             }
-            keepDraft(desk, text.get());
+            keepDraft(workbook, text.get());
             return Optional.empty();
         });
     }

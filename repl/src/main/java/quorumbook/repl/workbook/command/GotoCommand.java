@@ -2,42 +2,50 @@ package quorumbook.repl.workbook.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.workbook.Step;
+import quorumbook.repl.workbook.Workbook;
 
 /** Opens a lesson by its name. */
-final class GotoCommand implements Command {
+final class GotoCommand implements CommandHandler<Workbook> {
+
     @Override
-    public String name() {
-        return "goto";
+    public List<String> choices(Workbook workbook, Words before) {
+        return workbook.book().syllabus().lessons().stream()
+                .map(LessonId::toString)
+                .toList();
     }
 
     @Override
-    public String usage() {
-        return "/goto LESSON";
-    }
-
-    @Override
-    public String about() {
-        return "open a lesson: /goto tree";
-    }
-
-    @Override
-    public List<String> choices(Desk desk, Words before) {
-        return desk.book().syllabus().lessons().stream().map(LessonId::toString).toList();
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
+    public Reply run(Workbook workbook, Words words) {
         if (words.isEmpty()) {
             return Reply.refused("Which lesson? /lessons lists them, /goto tree opens one.");
         }
-        Optional<LessonId> found = desk.book().syllabus().find(words.first());
-        if (found.isPresent()) {
-            return Reply.done(desk.open(found.get()));
+        Optional<LessonId> found = workbook.book().syllabus().find(words.first());
+        if (found.isEmpty()) {
+            List<LessonId> near = workbook.book().syllabus().nearest(words.first());
+            return Reply.refused(
+                    near.isEmpty()
+                            ? Message.of("There is no lesson '{0}'. /lessons lists them.", words.first())
+                            : Message.of(
+                                    "There is no lesson '{0}'. Did you mean {1}? /lessons lists them.",
+                                    words.first(), near.get(0)));
         }
-        List<LessonId> near = desk.book().syllabus().nearest(words.first());
-        String meant = near.isEmpty() ? "" : " Did you mean " + near.get(0) + "?";
-        return Reply.refused("There is no lesson '" + words.first() + "'." + meant + " /lessons lists them.");
+        OptionalInt step = words.rest().matches("\\d{1,9}")
+                ? OptionalInt.of(Integer.parseInt(words.rest()) - 1)
+                : OptionalInt.empty();
+        int parts = Step.of(workbook.book().lesson(found.get())).size();
+        if (step.isPresent() && (step.getAsInt() < 0 || step.getAsInt() >= parts)) {
+            return Reply.refused(
+                    Message.of("{0} has no part {1}. Its parts are 1 to {2}.", found.get(), words.rest(), parts));
+        }
+        Page lesson = workbook.navigator().visit(found.get(), step);
+        return Reply.done(NavigationCommands.leavePlayground(workbook).then(lesson));
     }
 }

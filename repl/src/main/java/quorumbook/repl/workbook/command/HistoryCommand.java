@@ -2,31 +2,21 @@ package quorumbook.repl.workbook.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Typed;
 
 /** Shows what was typed in this attempt. */
-final class HistoryCommand implements Command {
-    @Override
-    public String name() {
-        return "history";
-    }
+final class HistoryCommand implements CommandHandler<AttemptSession> {
 
     @Override
-    public String usage() {
-        return "/history [LINE]";
-    }
-
-    @Override
-    public String about() {
-        return "show what you typed in this attempt";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
-        List<Typed> typed = desk.typed().all();
+    public Reply run(AttemptSession session, Words words) throws Exception {
+        List<Typed> typed = session.typed().all();
         if (typed.isEmpty()) {
             return Reply.done(Page.of(Span.faint("Nothing typed in this attempt yet.")));
         }
@@ -39,7 +29,7 @@ final class HistoryCommand implements Command {
             }
         }
         return rows.isEmpty()
-                ? Reply.refused("There is no line " + words.first() + "; the last is " + typed.size() + ".")
+                ? Reply.refused(Message.of("There is no line {0}; the last is {1}.", words.first(), typed.size()))
                 : Reply.done(Page.writing().table(List.of(), rows).done());
     }
 }

@@ -1,31 +1,15 @@
 package quorumbook.repl.workbook.command;
 
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.workbook.Workbook;
 
 /** Stops sharing with the class. */
-final class LeaveCommand implements Command {
-    @Override
-    public String name() {
-        return "leave";
-    }
+final class LeaveCommand implements CommandHandler<Workbook> {
 
     @Override
-    public String usage() {
-        return "/leave";
-    }
-
-    @Override
-    public String about() {
-        return "leave the class, and stop sharing";
-    }
-
-    @Override
-    public String more() {
-        return "Your teacher keeps what was sent. `/join` with the same invitation and name returns you to your place.";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws InterruptedException {
-        return Reply.of(desk.classroom().leave());
+    public Reply run(Workbook workbook, Words words) throws InterruptedException {
+        return JoinCommand.reply(workbook.classroom().leave());
     }
 }

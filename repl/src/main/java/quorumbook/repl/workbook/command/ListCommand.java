@@ -1,32 +1,21 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.List;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Workbook;
 
 /** Shows the Java snippets of this attempt. */
-final class ListCommand implements Command {
-    @Override
-    public String name() {
-        return "list";
-    }
+final class ListCommand implements CommandHandler<Workbook> {
 
     @Override
-    public String usage() {
-        return "/list";
-    }
-
-    @Override
-    public String about() {
-        return "show the Java that you have defined";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
-        desk.definitions(); // restores those of an earlier start
-        List<String> snippets = desk.languages().snippets();
+    public Reply run(Workbook workbook, Words words) throws Exception {
+        workbook.definitions(); // restores those of an earlier start
+        List<String> snippets = workbook.session().interpreters().snippets();
         if (snippets.isEmpty()) {
             return Reply.done(Page.of(Span.faint("No Java typed in this attempt yet.")));
         }

@@ -3,28 +3,18 @@ package quorumbook.repl.workbook.command;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Workbook;
 
 /** Runs a file as if it were typed. */
-final class OpenCommand implements Command {
-    @Override
-    public String name() {
-        return "open";
-    }
+final class OpenCommand implements CommandHandler<Workbook> {
 
     @Override
-    public String usage() {
-        return "/open FILE";
-    }
-
-    @Override
-    public String about() {
-        return "run a file as if you typed it";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
+    public Reply run(Workbook workbook, Words words) throws Exception {
         if (words.isEmpty()) {
             return Reply.refused("Which file? /open my-answer.jsh");
         }
@@ -32,9 +22,9 @@ final class OpenCommand implements Command {
         try {
             return Reply.run(SavedText.read(file));
         } catch (NoSuchFileException e) {
-            return Reply.refused("There is no file " + file + ".");
+            return Reply.refused(Message.of("There is no file {0}.", file));
         } catch (IOException e) {
-            return Reply.refused("Cannot read " + file + " (" + e.getMessage() + ").");
+            return Reply.refused(Message.of("Cannot read {0} ({1}).", file, e.getMessage()));
         }
     }
 }

@@ -5,14 +5,17 @@ import java.util.List;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.cluster.StandardPort;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
-import quorumbook.repl.workbook.Desk;
 import quorumbook.repl.workbook.Playground;
+import quorumbook.repl.workbook.Workbook;
 
-/** Shows how to connect to the playground. {@link PlayMode} has opened it before this command runs. */
-final class PlayCommand implements Command {
+/** Opens the playground, and shows how to connect to it. */
+final class PlayCommand implements CommandHandler<Workbook> {
     private static final String ZOOKEEPER_CLIENT = """
             var client = new ZooKeeper(
                 "%s", 10_000, event -> {});
@@ -24,31 +27,7 @@ final class PlayCommand implements Command {
             """;
 
     @Override
-    public String name() {
-        return "play";
-    }
-
-    @Override
-    public String usage() {
-        return "/play [zookeeper|kafka|both]";
-    }
-
-    @Override
-    public String about() {
-        return "open a cluster without an exercise";
-    }
-
-    @Override
-    public String more() {
-        return """
-                `--servers N` sets the number of ZooKeeper servers (default %d), and `--brokers N` the number of Kafka \
-                brokers (default %d), up to %d each. In the playground, `/play` alone shows the addresses again, and with \
-                arguments it replaces the cluster. `/back` ends the playground and returns to your lesson, whose servers \
-                keep running meanwhile.""".formatted(PlayOptions.DEFAULT_SERVERS, PlayOptions.DEFAULT_BROKERS, PlayOptions.MOST);
-    }
-
-    @Override
-    public List<String> choices(Desk desk, Words before) {
+    public List<String> choices(Workbook workbook, Words before) {
         List<String> choices = new ArrayList<>(before.isEmpty() ? PlayOptions.KINDS : List.of());
         choices.addAll(List.of(PlayOptions.SERVERS, PlayOptions.BROKERS));
         choices.removeAll(before.all());
@@ -56,8 +35,11 @@ final class PlayCommand implements Command {
     }
 
     @Override
-    public Reply run(Desk desk, Words words) throws InterruptedException {
-        Cluster cluster = desk.attempt().cluster();
+    public Reply run(Workbook workbook, Words words) throws InterruptedException {
+        if (workbook.playground().isEmpty() || !words.isEmpty()) {
+            workbook.startPlayground(PlayOptions.parse(words).cluster());
+        }
+        Cluster cluster = workbook.session().attempt().cluster();
         Page.Writing page = Page.writing()
                 .line(
                         Span.strong("Playground: "),

@@ -7,6 +7,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.repl.attempt.command.Words;
 
 /** The arguments of {@code quorumbook play} and {@code /play}, as typed. */
 public record PlayOptions(Optional<String> kind, Optional<String> servers, Optional<String> brokers) {

@@ -3,36 +3,26 @@ package quorumbook.repl.workbook.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Desk;
 import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.Workbook;
 
 /** Shows how far the learner has come. */
-final class ProgressCommand implements Command {
-    @Override
-    public String name() {
-        return "progress";
-    }
+final class ProgressCommand implements CommandHandler<Workbook> {
 
     @Override
-    public String usage() {
-        return "/progress";
-    }
-
-    @Override
-    public String about() {
-        return "show your checks and hints for each exercise";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
+    public Reply run(Workbook workbook, Words words) throws Exception {
         List<List<Span>> rows = new ArrayList<>();
         int solved = 0;
-        for (LessonId id : desk.book().syllabus().lessons()) {
-            Optional<Standing.Lesson> lesson = desk.standing().lesson(id.toString());
-            if (desk.book().lab(id).isEmpty()) {
+        for (LessonId id : workbook.book().syllabus().lessons()) {
+            Optional<Standing.Lesson> lesson = workbook.standing().lesson(id.toString());
+            if (workbook.book().lab(id).isEmpty()) {
                 continue;
             }
             solved += lesson.filter(each -> each.mark() == Standing.Mark.PASSED).isPresent() ? 1 : 0;
@@ -46,7 +36,7 @@ final class ProgressCommand implements Command {
         }
         return Reply.done(Page.writing()
                 .table(List.of("exercise", "", "checks", "hints"), rows)
-                .line(Span.plain(solved + " of " + rows.size() + " solved."))
+                .line(Span.plain(Message.of("{0} of {1} solved.", solved, rows.size())))
                 .done());
     }
 }

@@ -8,9 +8,9 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
+import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Desk;
 
 /** Shows each {@link quorumbook.labs.Lab#reasonToReset} once in an attempt. It uses what is already known, and never waits. */
 final class ResetAdvice {
@@ -23,31 +23,22 @@ final class ResetAdvice {
         lastChange = Instant.now();
     }
 
-    void after(Command command, Desk desk) {
-        if (command instanceof NodeCommand) {
-            serversChanged();
-        }
-        if (command.isPartOfSubmission() || command instanceof ClusterCommand) {
-            show(desk);
-        }
-    }
-
-    void show(Desk desk) {
-        Optional<Attempt> attempt = desk.attemptNow();
+    void show(AttemptSession session) {
+        Optional<Attempt> attempt = session.attemptNow();
         // A visit to the playground does not begin another attempt at the exercise.
-        if (attempt.isEmpty() || !desk.hasExercise()) {
+        if (attempt.isEmpty() || !session.hasExercise()) {
             return;
         }
         if (!attempt.equals(shownIn)) {
             shownIn = attempt;
             shown.clear();
         }
-        Optional<Observation> settled = desk.observation()
+        Optional<Observation> settled = session.observation()
                 .filter(seen -> seen.at().isAfter(lastChange))
                 .filter(seen -> Settling.isOver(attempt.get().cluster().spec(), seen));
         reason(attempt.get(), settled)
                 .filter(shown::add)
-                .ifPresent(reason -> desk.screen()
+                .ifPresent(reason -> session.screen()
                         .show(Page.of(
                                 Span.warning(reason + " "),
                                 Span.code("/reset"),

@@ -5,22 +5,23 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Sights;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
-import quorumbook.repl.workbook.Desk;
 
 /** The lesson and, for each server, its name and role. */
 final class StatusLine {
     private StatusLine() {}
 
-    static Status of(Desk desk) {
+    static Status of(String name, AttemptSession session) {
         List<Span> servers = new ArrayList<>();
-        Optional<String> preparing = desk.preparing();
+        Optional<String> preparing = session.preparing();
         preparing.ifPresent(phase -> servers.add(Span.warning(phase)));
-        if (desk.hasLab() && preparing.isEmpty()) {
-            desk.observation().ifPresent(seen -> seen.servers().forEach(sight -> servers.add(span(sight))));
+        if (session.hasLab() && preparing.isEmpty()) {
+            session.observation().ifPresent(seen -> seen.servers().forEach(sight -> servers.add(span(sight))));
         }
-        return new Status(desk.lesson().id().name(), servers);
+        return new Status(name, servers);
     }
 
     private static Span span(ServerSight sight) {

@@ -9,76 +9,58 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.learner.Outcome;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Desk;
 import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.Workbook;
 
 /**
  * Writes what was solved, and the attempt that is open, where whoever judges it looks for it: at the exercise's place in the
  * folder that is handed in.
  */
-final class SubmitCommand implements Command {
+final class SubmitCommand implements CommandHandler<Workbook> {
     private static final Path FOLDER = Path.of("submission");
     private static final String TO_CLASS = "--class";
     private static final String REPLACE = "--replace";
 
     @Override
-    public String name() {
-        return "submit";
-    }
-
-    @Override
-    public String usage() {
-        return "/submit [FOLDER|--class]";
-    }
-
-    @Override
-    public String about() {
-        return "hand in your solutions, by folder or to the class";
-    }
-
-    @Override
-    public String more() {
-        return "It writes each exercise that has passed `/check`, and what you typed in the open one. The default folder is `"
-                + FOLDER
-                + "`, in the directory where you started Quorumbook. Each exercise gets one file, "
-                + "such as `zookeeper/tree.jsh`. An existing file with different content is kept as "
-                + "`tree.jsh.1`.\n\nAfter `/join`, `/submit --class` sends the same files to your teacher instead. Each says "
-                + "whether you opened `/answer`. You can hand in again; your teacher keeps the earlier version too.\n\n"
-                + "Work that has not passed `/check` replaces an earlier hand-in only if you add `--replace`.";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words arguments) throws Exception {
+    public Reply run(Workbook workbook, Words arguments) throws Exception {
         Words words = new Words(arguments.text().replaceAll("(^|\\s)" + REPLACE + "(?=\\s|$)", ""));
         boolean toClass = words.all().contains(TO_CLASS);
         if (toClass && words.all().size() > 1) {
             return Reply.refused("Type /submit --class for your class, or /submit FOLDER for a folder, but not both.");
         }
         Path folder = words.isEmpty() ? FOLDER : words.path();
-        Map<LessonId, String> submissions = submissions(desk, each -> toClass || !Files.exists(program(folder, each)));
+        Map<LessonId, String> submissions =
+                submissions(workbook, each -> toClass || !Files.exists(program(folder, each)));
         if (submissions.isEmpty()) {
-            desk.exercise(); // says what to do where there is none
+            workbook.session().exercise(); // says what to do where there is none
             return Reply.refused("You have typed nothing in this attempt. Solve the exercise, then /submit writes it.");
         }
-        LessonId open = desk.lesson().id();
+        LessonId open = workbook.lesson().id();
         String work = submissions.get(open);
         boolean keepsEarlier = work != null
                 && !arguments.all().contains(REPLACE)
-                && solution(desk, open).isEmpty()
-                && (toClass ? desk.classroom().mayHaveHandedIn(open.toString()) : differs(file(folder, open), work));
+                && solution(workbook, open).isEmpty()
+                && (toClass
+                        ? workbook.classroom().mayHaveHandedIn(open.toString())
+                        : differs(file(folder, open), work));
         if (keepsEarlier) {
             submissions.remove(open);
         }
         if (submissions.isEmpty()) {
             return Reply.failed(notReplaced(open, words));
         }
-        Reply reply = toClass ? handIn(desk, submissions) : writeAll(desk, folder, submissions);
+        Reply reply = toClass ? handIn(workbook, submissions) : writeAll(workbook, folder, submissions);
         return keepsEarlier ? Reply.failed(reply.page().then(notReplaced(open, words))) : reply;
     }
 
@@ -93,7 +75,7 @@ final class SubmitCommand implements Command {
                 .done();
     }
 
-    private static Reply writeAll(Desk desk, Path folder, Map<LessonId, String> submissions)
+    private static Reply writeAll(Workbook workbook, Path folder, Map<LessonId, String> submissions)
             throws InterruptedException {
         Page.Writing page = Page.writing();
         for (Map.Entry<LessonId, String> each : submissions.entrySet()) {
@@ -101,43 +83,47 @@ final class SubmitCommand implements Command {
             try {
                 write(file, each.getValue(), page);
             } catch (IOException e) {
-                return Reply.refused("Cannot write " + file + " (" + Submission.why(e) + "). Name another folder.");
+                return Reply.refused(
+                        Message.of("Cannot write {0} ({1}). Name another folder.", file, Submission.why(e)));
             }
-            page.page(GraderLevel.warning(desk.book(), each.getKey(), each.getValue()));
+            page.page(GraderLevel.warning(workbook.book(), each.getKey(), each.getValue()));
             Path program = program(folder, each.getKey());
             if (Files.exists(program)) {
-                page.line(Span.warning(program + " is there as well. Hand in one of the two."));
+                page.line(Span.warning(Message.of("{0} is there as well. Hand in one of the two.", program)));
             }
         }
-        LessonId open = desk.lesson().id();
-        if (hasNewerWork(desk, submissions)) {
-            page.line(Span.warning(
-                    open + " is written as it passed /check, without what you typed since. /save FILE writes that."));
+        LessonId open = workbook.lesson().id();
+        if (hasNewerWork(workbook, submissions)) {
+            page.line(Span.warning(Message.of(
+                    "{0} is written as it passed /check, without what you typed since. /save FILE writes that.",
+                    open)));
         }
         LessonId first = submissions.keySet().iterator().next();
         return Reply.done(page.page(whatNext(folder, Submission.check(first, file(folder, first))))
                 .done());
     }
 
-    private static Reply handIn(Desk desk, Map<LessonId, String> submissions) throws InterruptedException {
+    private static Reply handIn(Workbook workbook, Map<LessonId, String> submissions) throws InterruptedException {
         Map<String, String> texts = new LinkedHashMap<>();
         Page.Writing warnings = Page.writing();
         submissions.forEach((exercise, text) -> {
             texts.put(exercise.toString(), text);
-            warnings.page(GraderLevel.warning(desk.book(), exercise, text));
+            warnings.page(GraderLevel.warning(workbook.book(), exercise, text));
         });
-        if (hasNewerWork(desk, submissions)) {
-            warnings.line(
-                    Span.warning(desk.lesson().id() + " is sent as it passed /check, without what you typed since."));
+        if (hasNewerWork(workbook, submissions)) {
+            warnings.line(Span.warning(Message.of(
+                    "{0} is sent as it passed /check, without what you typed since.",
+                    workbook.lesson().id())));
         }
-        Outcome outcome = desk.classroom().handIn(texts);
-        return Reply.of(new Outcome(outcome.succeeded(), outcome.page().then(warnings.done())));
+        Outcome outcome = workbook.classroom().handIn(texts);
+        return JoinCommand.reply(new Outcome(outcome.succeeded(), outcome.page().then(warnings.done())));
     }
 
-    private static boolean hasNewerWork(Desk desk, Map<LessonId, String> submissions) throws InterruptedException {
-        return typed(desk)
-                .filter(text ->
-                        !isSameWork(text, submissions.getOrDefault(desk.lesson().id(), text)))
+    private static boolean hasNewerWork(Workbook workbook, Map<LessonId, String> submissions)
+            throws InterruptedException {
+        return typed(workbook)
+                .filter(text -> !isSameWork(
+                        text, submissions.getOrDefault(workbook.lesson().id(), text)))
                 .isPresent();
     }
 
@@ -147,34 +133,34 @@ final class SubmitCommand implements Command {
     }
 
     /** The open exercise first. */
-    private static Map<LessonId, String> submissions(Desk desk, Predicate<LessonId> isWanted)
+    private static Map<LessonId, String> submissions(Workbook workbook, Predicate<LessonId> isWanted)
             throws InterruptedException {
         Map<LessonId, String> submissions = new LinkedHashMap<>();
-        LessonId open = desk.lesson().id();
+        LessonId open = workbook.lesson().id();
         // What has passed goes before what was typed since: that may be a line or two of another try.
-        Optional<String> typed = typed(desk);
-        solution(desk, open).or(() -> typed).ifPresent(text -> submissions.put(open, text));
-        for (LessonId each : desk.book().syllabus().lessons()) {
+        Optional<String> typed = typed(workbook);
+        solution(workbook, open).or(() -> typed).ifPresent(text -> submissions.put(open, text));
+        for (LessonId each : workbook.book().syllabus().lessons()) {
             if (!each.equals(open) && isWanted.test(each)) {
-                solution(desk, each).ifPresent(text -> submissions.put(each, text));
+                solution(workbook, each).ifPresent(text -> submissions.put(each, text));
             }
         }
         return submissions;
     }
 
-    private static Optional<String> solution(Desk desk, LessonId exercise) {
+    private static Optional<String> solution(Workbook workbook, LessonId exercise) {
         try {
-            return desk.solutions().of(exercise);
+            return workbook.solutions().of(exercise);
         } catch (IOException e) {
-            desk.screen()
+            workbook.screen()
                     .happened(Page.of(Span.warning(
-                            "Your solution of " + exercise + " cannot be read (" + Submission.why(e) + ").")));
+                            Message.of("Your solution of {0} cannot be read ({1}).", exercise, Submission.why(e)))));
             return Optional.empty();
         }
     }
 
-    private static Optional<String> typed(Desk desk) throws InterruptedException {
-        return desk.hasExercise() ? Submission.ofWork(desk) : Optional.empty();
+    private static Optional<String> typed(Workbook workbook) throws InterruptedException {
+        return workbook.session().hasExercise() ? workbook.lesson().work() : Optional.empty();
     }
 
     private static Path file(Path folder, LessonId exercise) {

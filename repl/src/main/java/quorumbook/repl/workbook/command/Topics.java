@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.attempt.AttemptSession;
 
 /** The topics that there are, for whoever types the name of one. */
 final class Topics {
@@ -15,8 +15,8 @@ final class Topics {
     private Topics() {}
 
     /** Sorted; none if the brokers do not say within 0.4 s. */
-    static List<String> of(Desk desk) {
-        return desk.attemptNow()
+    static List<String> of(AttemptSession session) {
+        return session.attemptNow()
                 .filter(attempt -> !attempt.cluster().bootstrapServers().isEmpty())
                 .map(Topics::of)
                 .orElse(List.of());

@@ -2,36 +2,26 @@ package quorumbook.repl.workbook.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import quorumbook.labs.history.Given;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Workbook;
 
 /** Shows the given values and the Java variables. */
-final class VarsCommand implements Command {
-    @Override
-    public String name() {
-        return "vars";
-    }
+final class VarsCommand implements CommandHandler<Workbook> {
 
     @Override
-    public String usage() {
-        return "/vars";
-    }
-
-    @Override
-    public String about() {
-        return "show the given values and your Java variables";
-    }
-
-    @Override
-    public Reply run(Desk desk, Words words) throws Exception {
-        desk.definitions(); // restores those of an earlier start
+    public Reply run(Workbook workbook, Words words) throws Exception {
+        workbook.definitions(); // restores those of an earlier start
         Page.Writing page = Page.writing();
-        List<List<Span>> given = new ArrayList<>();
-        desk.given().values().forEach((name, value) -> given.add(List.of(Span.code("$" + name), Span.plain(value))));
+        List<List<Span>> given = rows(workbook.session().given());
         page.table(List.of(), given);
         List<List<Span>> variables = new ArrayList<>();
-        desk.languages()
+        workbook.session()
+                .interpreters()
                 .variables()
                 .forEach(each -> variables.add(
                         List.of(Span.faint(each.type()), Span.code(each.name()), Span.plain(each.value()))));
@@ -39,5 +29,11 @@ final class VarsCommand implements Command {
         boolean none = given.isEmpty() && variables.isEmpty();
         return Reply.done(
                 none ? Page.of(Span.faint("No values are given here, and no variables defined yet.")) : page.done());
+    }
+
+    static List<List<Span>> rows(Given given) {
+        return given.values().entrySet().stream()
+                .map(each -> List.of(Span.code("$" + each.getKey()), Span.plain(each.getValue())))
+                .toList();
     }
 }

@@ -1,42 +1,66 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.List;
-import quorumbook.repl.workbook.Desk;
+import java.util.Optional;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.RemoteCommands;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.web.BrowserLauncher;
+import quorumbook.repl.workbook.web.LivePage;
 
-/** Describes {@code /web}. At the prompt {@link WebControl} runs it, because the page outlives a desk. */
-final class WebCommand implements Command {
-    static final String NO_OPEN = "--no-open";
-    static final String STOP = "stop";
+/** Starts and stops the live page. */
+final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
+    private static final String NO_OPEN = "--no-open";
+    private static final String STOP = "stop";
 
-    @Override
-    public String name() {
-        return "web";
+    private final RemoteCommands clicks;
+    private Optional<LivePage> page = Optional.empty();
+
+    WebCommand(RemoteCommands clicks) {
+        this.clicks = clicks;
+    }
+
+    boolean isOpen() {
+        return page.isPresent();
     }
 
     @Override
-    public String usage() {
-        return "/web [--no-open | stop]";
-    }
-
-    @Override
-    public String about() {
-        return "watch your cluster live in the browser";
-    }
-
-    @Override
-    public String more() {
-        return "The page shows servers, votes, znodes and replicas, and lets you step back through the attempt. Click a "
-                + "server there to kill, pause or isolate it: the command runs at this prompt, as if you had typed it. "
-                + "`/web --no-open` only prints the address, and `/web stop` ends the page.";
-    }
-
-    @Override
-    public List<String> choices(Desk desk, Words before) {
+    public List<String> choices(Workbook workbook, Words before) {
         return before.isEmpty() ? List.of(NO_OPEN, STOP) : List.of();
     }
 
     @Override
-    public Reply run(Desk desk, Words words) {
-        return Reply.refused("/web works only at the prompt.");
+    public Reply run(Workbook workbook, Words words) throws InterruptedException {
+        if (words.text().equals(STOP)) {
+            String message = isOpen() ? "The page has ended." : "No page is open.";
+            close();
+            return Reply.done(Page.of(Span.plain(message)));
+        }
+        if (!words.isEmpty() && !words.text().equals(NO_OPEN)) {
+            return Reply.refused("Type /web, /web --no-open or /web stop.");
+        }
+        if (page.isEmpty()) {
+            workbook.screen().busy("starting the page");
+            page = Optional.of(LivePage.start(workbook, clicks));
+        }
+        boolean opening = words.isEmpty()
+                && workbook.screen().isAttended()
+                && BrowserLauncher.open(page.get().singleUseAddress());
+        return Reply.done(Page.writing()
+                .line(Span.plain(opening ? "Opening your cluster in the browser:" : "Open your cluster in a browser:"))
+                .verbatim(Tone.CODE, page.get().address().toString())
+                .line(Span.faint("The address works on this machine only, until /web stop or /exit."))
+                .done());
+    }
+
+    @Override
+    public void close() {
+        page.ifPresent(LivePage::close);
+        page = Optional.empty();
     }
 }

@@ -19,14 +19,14 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.ServerSight;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.attempt.AttemptSession;
 
 /** The recording of one attempt, and its sources. Each {@code poll} method is called by one thread only. */
 final class AttemptMonitor {
     private static final Duration FOUR_LETTER_TIMEOUT = Duration.ofMillis(500);
 
     private final long id;
-    private final Desk desk;
+    private final AttemptSession session;
     private final Attempt attempt;
     private final Recording recording = new Recording();
     private final ZooKeeperFilePoller files;
@@ -36,9 +36,9 @@ final class AttemptMonitor {
     private volatile Set<Long> learnerSessions;
 
     /** @param past what happened in the attempt until now, in any order */
-    AttemptMonitor(long id, Desk desk, Attempt attempt, List<Event> past) {
+    AttemptMonitor(long id, AttemptSession session, Attempt attempt, List<Event> past) {
         this.id = id;
-        this.desk = desk;
+        this.session = session;
         this.attempt = attempt;
         files = new ZooKeeperFilePoller(attempt.cluster(), recording, Instant.now());
         kafka = new KafkaPoller(attempt.cluster(), recording);
@@ -52,8 +52,8 @@ final class AttemptMonitor {
         return id;
     }
 
-    Desk desk() {
-        return desk;
+    AttemptSession session() {
+        return session;
     }
 
     Cluster cluster() {
@@ -68,9 +68,9 @@ final class AttemptMonitor {
         return learnerSessions;
     }
 
-    /** Whether the desk is still at this attempt. */
+    /** Whether the session is still at this attempt. */
     boolean isCurrent() {
-        return desk.attemptNow().equals(Optional.of(attempt));
+        return session.attemptNow().equals(Optional.of(attempt));
     }
 
     /** Takes what the workbook has observed anyway, for the status line and for checks. */
@@ -131,9 +131,9 @@ final class AttemptMonitor {
         }
     }
 
-    /** Empty once the desk has moved on, since its observations may then be of another cluster. */
+    /** Empty once the session has moved on, since its observations may then be of another cluster. */
     private Optional<Observation> observation() {
-        return desk.observation().filter(any -> isCurrent());
+        return session.observation().filter(any -> isCurrent());
     }
 
     void disconnect() {

@@ -18,7 +18,7 @@ record Clicks(WorkbookMonitor monitor, RemoteCommands commands) {
 
     /** Why a click would be refused now. */
     Optional<String> obstacle() {
-        if (!monitor.desk().screen().isAttended()) {
+        if (!monitor.workbook().screen().isAttended()) {
             return Optional.of("The workbook is reading a script, so clicks are off.");
         }
         return commands.running()

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.net.http.PageUpdates;
@@ -18,7 +17,7 @@ import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.timeline.Timeline;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.workbook.Workbook;
 
 /** Serves the page of {@code /web} on loopback. */
 public final class LivePage implements AutoCloseable {
@@ -32,21 +31,17 @@ public final class LivePage implements AutoCloseable {
     private final Clicks clicks;
     private final WebServer server;
 
-    private LivePage(Desk lesson, Supplier<Desk> current, RemoteCommands commands) {
-        monitor = new WorkbookMonitor(lesson, current, updates::signal);
+    private LivePage(Workbook workbook, RemoteCommands commands) {
+        monitor = new WorkbookMonitor(workbook, updates::signal);
         clicks = new Clicks(monitor, commands);
         server = WebServer.start(this::addRoutes);
     }
 
     /**
      * Call it on the prompt's thread.
-     *
-     * @param lesson the desk at which checks run
-     * @param current the desk to show: the lesson's or the playground's
      */
-    public static LivePage start(Desk lesson, Supplier<Desk> current, RemoteCommands commands)
-            throws InterruptedException {
-        LivePage page = new LivePage(lesson, current, commands);
+    public static LivePage start(Workbook workbook, RemoteCommands commands) throws InterruptedException {
+        LivePage page = new LivePage(workbook, commands);
         try {
             page.monitor.start();
             return page;

@@ -3,8 +3,9 @@ package quorumbook.repl.workbook.web;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import quorumbook.lessons.Lesson;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.workbook.OpenLesson;
+import quorumbook.repl.workbook.Workbook;
 
 /**
  * What the templates need for the live page.
@@ -28,32 +29,37 @@ public record PageView(
         String placeholder) {
 
     static PageView of(WorkbookMonitor monitor, Optional<String> obstacle, LessonHtml html) {
-        Desk desk = monitor.desk();
+        Workbook workbook = monitor.workbook();
         Optional<AttemptMonitor> attempt = monitor.attempt();
         List<Frame> frames = attempt.map(each -> each.recording().frames()).orElse(List.of());
         StageView.Mode mode = monitor.isChecking() ? StageView.Mode.CHECKING : StageView.Mode.LIVE;
-        Lesson lesson = desk.lesson();
+        OpenLesson lesson = workbook.lesson();
+        AttemptSession session = workbook.session();
+        boolean inPlayground = workbook.playground().isPresent();
         // The page's header has the title.
-        String text = desk.stepText().replaceFirst("\\A# .*\\n", "");
+        String text = inPlayground ? "" : lesson.reading().text().replaceFirst("\\A# .*\\n", "");
         return new PageView(
-                lesson.id().toString(),
-                lesson.title(),
+                workbook.location().toString(),
+                inPlayground ? "Playground" : lesson.content().title(),
                 html.of(text),
-                desk.book().lab(lesson.id()).isPresent(),
-                desk.latestReport().map(report -> CheckView.of(report, frames, monitor.lastCheckEnd())),
+                session.hasExercise(),
+                session.latestReport().map(report -> CheckView.of(report, frames, monitor.lastCheckEnd())),
                 obstacle.orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),
                 frames.stream().map(frame -> Long.toString(frame.id())).collect(Collectors.joining(",")),
                 attempt.flatMap(each -> StageView.current(each, mode)),
-                placeholder(desk));
+                placeholder(session));
     }
 
-    private static String placeholder(Desk desk) {
-        if (!desk.hasLab()) {
+    private static String placeholder(AttemptSession session) {
+        if (!session.hasLab()) {
             return "This lesson has no servers. Type /next at the prompt, or /play for a cluster to try things on.";
         }
-        return desk.preparing()
-                .or(() -> desk.attemptNow().map(ready -> "ready"))
+        if (!session.isStarted()) {
+            return "Your unfinished attempt at another lesson has the servers. Return to it, or run something here.";
+        }
+        return session.preparing()
+                .or(() -> session.attemptNow().map(ready -> "ready"))
                 .map(phase -> "Preparing the servers: " + phase + " …")
                 .orElse("The servers could not be started. The prompt says why.");
     }

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.history.Event;
-import quorumbook.repl.workbook.CheckListener;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.CheckListener;
+import quorumbook.repl.workbook.Workbook;
 
 /** Follows the workbook from attempt to attempt, and runs the pollers of the current one on background threads. */
 final class WorkbookMonitor implements CheckListener, AutoCloseable {
@@ -26,34 +26,33 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     /** A poll that took long waits this many times as long, which bounds its share of a processor. */
     private static final int BACKOFF = 3;
 
-    private final Desk lesson;
-    private final Supplier<Desk> desks;
+    private final Workbook workbook;
     private final Runnable onChange;
     private final RequestGate gate = new RequestGate();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
     private volatile Optional<AttemptMonitor> current = Optional.empty();
     private volatile Optional<Instant> lastCheckEnd = Optional.empty();
-    /** Kept during a visit to the playground. */
+    /** Kept during a visit to the playground or another lesson. */
     private Optional<AttemptMonitor> ofLesson = Optional.empty();
 
     private long nextId = 1;
 
     /** @param onChange is called whenever the page may have to change */
-    WorkbookMonitor(Desk lesson, Supplier<Desk> desks, Runnable onChange) {
-        this.lesson = lesson;
-        this.desks = desks;
+    WorkbookMonitor(Workbook workbook, Runnable onChange) {
+        this.workbook = workbook;
         this.onChange = onChange;
     }
 
     /** Call it on the prompt's thread, which alone may read what happened before the page was opened. */
     void start() throws InterruptedException {
-        Desk desk = desks.get();
-        Optional<Attempt> attempt = desk.attemptNow();
+        AttemptSession session = workbook.session();
+        Optional<Attempt> attempt = session.attemptNow();
         if (attempt.isPresent()) {
-            current = Optional.of(monitor(desk, attempt.get(), desk.story().events()));
+            current = Optional.of(
+                    monitor(session, attempt.get(), session.historyForDisplay().events()));
         }
-        lesson.onCheck(this);
+        workbook.host().onCheck(this);
         repeat("workbook", WORKBOOK_GAP, this::follow);
         repeat("files", FILES_GAP, this::pollFiles);
         repeat("watches", REQUESTS_GAP, gated(AttemptMonitor::pollWatches));
@@ -61,13 +60,13 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         repeat("groups", REQUESTS_GAP, gated(AttemptMonitor::pollGroups));
     }
 
-    Desk desk() {
-        return desks.get();
+    Workbook workbook() {
+        return workbook;
     }
 
     /** Empty in a lesson without servers, and while they start. */
     Optional<AttemptMonitor> attempt() {
-        return current.filter(monitor -> monitor.desk().equals(desks.get()) && monitor.isCurrent());
+        return current.filter(monitor -> monitor.session().equals(workbook.session()) && monitor.isCurrent());
     }
 
     boolean isChecking() {
@@ -82,19 +81,19 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private void follow() {
         if (attempt().isEmpty()) {
             Optional<AttemptMonitor> left = current;
-            Desk desk = desks.get();
-            current = desk.attemptNow()
-                    .map(attempt -> ofLesson.filter(kept -> desk.equals(lesson) && kept.isCurrent())
+            AttemptSession session = workbook.session();
+            current = session.attemptNow()
+                    .map(attempt -> ofLesson.filter(kept -> kept.session().equals(session))
                             .orElseGet(() ->
-                                    monitor(desk, attempt, attempt.history().events())));
+                                    monitor(session, attempt, attempt.history().events())));
             left.ifPresent(AttemptMonitor::disconnect);
         }
         attempt().ifPresent(AttemptMonitor::pollWorkbook);
     }
 
-    private AttemptMonitor monitor(Desk desk, Attempt attempt, List<Event> past) {
-        AttemptMonitor monitor = new AttemptMonitor(nextId++, desk, attempt, past);
-        if (desk.equals(lesson)) {
+    private AttemptMonitor monitor(AttemptSession session, Attempt attempt, List<Event> past) {
+        AttemptMonitor monitor = new AttemptMonitor(nextId++, session, attempt, past);
+        if (session.equals(workbook.lesson().session())) {
             ofLesson = Optional.of(monitor);
         }
         return monitor;
@@ -180,7 +179,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     /** Returns when no request of the page is under way, so that a check may follow at once. */
     @Override
     public void close() {
-        lesson.onCheck(CheckListener.NONE);
+        workbook.host().onCheck(CheckListener.NONE);
         stopped.countDown();
         threads.forEach(Thread::interrupt);
         try {

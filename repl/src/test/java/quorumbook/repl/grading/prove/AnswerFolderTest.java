@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.WholeFile;
-import quorumbook.repl.workbook.Book;
 
 class AnswerFolderTest {
     private static final Lab TREE = Catalogue.of(LabId.of("zookeeper/tree"));

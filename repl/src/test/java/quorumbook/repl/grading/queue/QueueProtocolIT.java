@@ -30,13 +30,13 @@ import quorumbook.repl.grading.queue.worker.QueueWorker;
 import quorumbook.repl.grading.queue.worker.WorkerSetup;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.RunResult;
+import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.StoreLedger;
 import quorumbook.repl.grading.store.Store;
 
-/** Coordinators and workers as threads, on a real broker, with examiners that need no servers. */
+/** Coordinators and workers as threads, on a real broker, with runners that need no servers. */
 class QueueProtocolIT {
     @TempDir
     private Path folder;
@@ -65,10 +65,11 @@ class QueueProtocolIT {
         AtomicInteger runs = new AtomicInteger();
         worker("pc-1", 3, Samples.VERSION, () -> new Samples.Fake() {
             @Override
-            public Examined examine(LessonId exercise, String text, long seed) throws InterruptedException {
+            public RunResult run(LessonId exercise, String text, long seed, Runner.Servers servers)
+                    throws InterruptedException {
                 runs.incrementAndGet();
                 Eventually.holds(text.equals("slow") ? TestBroker.LOCK.multipliedBy(2) : Duration.ZERO, () -> false);
-                return super.examine(exercise, text, seed);
+                return super.run(exercise, text, seed, servers);
             }
         });
 
@@ -147,11 +148,11 @@ class QueueProtocolIT {
         assertThat(broker.runs()).containsExactly(Samples.RUN);
     }
 
-    private Events worker(String name, int slots, GraderVersion version, Supplier<Examining> examiners) {
+    private Events worker(String name, int slots, GraderVersion version, Supplier<Runner> runners) {
         Events events = new Events();
         QueueWorker worker = new QueueWorker(
                 broker.connection(),
-                new WorkerSetup(name, slots, version, Samples.BOOK, Samples.results("none"), limit -> examiners.get()),
+                new WorkerSetup(name, slots, version, Samples.BOOK, Samples.results("none"), limit -> runners.get()),
                 events);
         stops.add(worker::stop);
         Future<?> unused = threads.submit(() -> {

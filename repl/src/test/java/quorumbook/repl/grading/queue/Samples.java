@@ -15,17 +15,18 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Examined;
-import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Findings;
 import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.grading.run.PaperJudge;
 import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.RetryingGrader;
+import quorumbook.repl.grading.run.RunResult;
+import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.grading.run.Spent;
 import quorumbook.repl.grading.run.Stage;
 import quorumbook.repl.grading.run.Tried;
-import quorumbook.repl.workbook.Book;
 
 /** Papers of {@code zookeeper/tree}, judged without servers: the text says what becomes of each. */
 public final class Samples {
@@ -50,7 +51,7 @@ public final class Samples {
     }
 
     public static Tried judge(Paper paper) throws InterruptedException {
-        try (PaperJudge judge = new PaperJudge(results("none"), Fake::new, LIMIT, () -> false)) {
+        try (RetryingGrader judge = new RetryingGrader(results("none"), Fake::new, LIMIT, () -> false)) {
             return judge.judge(paper);
         }
     }
@@ -73,9 +74,10 @@ public final class Samples {
     }
 
     /** Knows {@code wrong}, {@code unclear}, {@code large} and {@code no servers}; any other text passes. */
-    public static class Fake implements Examining {
+    public static class Fake implements Runner {
         @Override
-        public Examined examine(LessonId exercise, String text, long seed) throws InterruptedException {
+        public RunResult run(LessonId exercise, String text, long seed, Runner.Servers servers)
+                throws InterruptedException {
             Verdict verdict = switch (text) {
                 case "wrong" -> Verdict.fail("one", "none", "zk ls /");
                 case "unclear" -> Verdict.unknown("nobody answered", "again");
@@ -91,19 +93,14 @@ public final class Samples {
                             .map(check -> new Report.Judged(check, verdict))
                             .toList(),
                     history);
-            return new Examined(
+            return new RunResult.Judged(new Examined(
                     report,
                     "输出",
                     new TreeMap<>(),
                     List.of(),
                     Duration.ofMillis(5),
                     Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
-                    text.equals("large") ? largeLogs() : Map.of("zk1", "INFO ready\n"));
-        }
-
-        @Override
-        public Examined examineAfresh(LessonId exercise, String text, long seed) throws InterruptedException {
-            return examine(exercise, text, seed);
+                    text.equals("large") ? largeLogs() : Map.of("zk1", "INFO ready\n")));
         }
 
         @Override

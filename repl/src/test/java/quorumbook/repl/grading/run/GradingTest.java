@@ -18,15 +18,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.workbook.Book;
 
 class GradingTest {
     private static final Engine ENGINE = new Engine("0", "3", "4", "3", "processes", "none", "17");
-    private static final Results RESULTS = new Results(Book.in(Path.of("..")), ENGINE, Clock.systemUTC());
+    static final Results RESULTS = new Results(Book.in(Path.of("..")), ENGINE, Clock.systemUTC());
 
     private final Pretended pretended = new Pretended();
 
@@ -307,7 +307,8 @@ class GradingTest {
 
     private Thread judgeUntilBlocked(Paper paper) throws InterruptedException {
         Thread job = new Thread(new FutureTask<>(() -> {
-            try (PaperJudge judge = new PaperJudge(RESULTS, pretended::hire, Duration.ofMinutes(1), () -> false)) {
+            try (RetryingGrader judge =
+                    new RetryingGrader(RESULTS, pretended::hire, Duration.ofMinutes(1), () -> false)) {
                 return judge.judge(paper);
             }
         }));

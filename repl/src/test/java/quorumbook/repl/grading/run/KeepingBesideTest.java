@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.workbook.Book;
 
 /** A disk that takes its time over one result, beside the judging. */
 class KeepingBesideTest {

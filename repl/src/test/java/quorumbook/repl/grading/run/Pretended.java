@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
@@ -19,49 +20,51 @@ import quorumbook.labs.history.History;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.result.AttemptResult;
 
-/** A class and its examiners without a server: each text says what becomes of it. */
+/** A class and its runners without a server: each text says what becomes of it. */
 final class Pretended implements Grading.Ledger, Grading.Watcher {
     final List<String> examined = Collections.synchronizedList(new ArrayList<>());
     final Map<String, AttemptResult> kept = Collections.synchronizedMap(new HashMap<>());
     final List<AttemptResult> told = Collections.synchronizedList(new ArrayList<>());
     final List<Course> courses = Collections.synchronizedList(new ArrayList<>());
     final CountDownLatch hanging = new CountDownLatch(1);
+    BooleanSupplier serversCanStart = () -> true;
     int hired;
     int closed;
 
-    synchronized Examining hire() {
+    synchronized Runner hire() {
         hired++;
         return new Pretender();
     }
 
-    private final class Pretender implements Examining {
+    private final class Pretender implements Runner {
         @Override
-        public Examined examine(LessonId exercise, String submission, long seed) throws InterruptedException {
-            return judged(exercise, submission, seed, "clean");
+        public RunResult run(LessonId exercise, String submission, long seed, Runner.Servers servers)
+                throws InterruptedException {
+            String ground = servers == Runner.Servers.NEW ? "fresh" : "clean";
+            examined.add(exercise + " " + submission + " " + ground);
+            boolean noServers = submission.equals("has-no-servers")
+                    || (submission.equals("partly-unclear-then-no-servers") && servers == Runner.Servers.NEW);
+            return noServers
+                    ? new RunResult.NoServers("No server starts.")
+                    : judged(exercise, submission, seed, ground);
         }
 
         @Override
-        public Examined examineAfresh(LessonId exercise, String submission, long seed) throws InterruptedException {
-            return judged(exercise, submission, seed, "fresh");
+        public boolean canStartServers() {
+            return serversCanStart.getAsBoolean();
         }
 
-        private Examined judged(LessonId exercise, String text, long seed, String ground) throws InterruptedException {
-            examined.add(exercise + " " + text + " " + ground);
+        private RunResult judged(LessonId exercise, String text, long seed, String ground) throws InterruptedException {
+
             Verdict verdict = switch (text) {
                 case "right" -> Verdict.pass("it is there");
                 case "wrong", "doubtful" -> Verdict.fail("one", "none", "zk ls /");
-                case "unclear", "partly-unclear" -> Verdict.unknown("nobody answered", "again");
+                case "unclear", "partly-unclear", "partly-unclear-then-no-servers" ->
+                    Verdict.unknown("nobody answered", "again");
                 case "doubtful-once" ->
                     ground.equals("fresh") ? Verdict.pass("it is there") : Verdict.fail("one", "none", "zk ls /");
                 case "unclear-once", "partly-unclear-once" ->
                     ground.equals("fresh") ? Verdict.pass("it is there") : Verdict.unknown("why", "again");
-                case "partly-unclear-then-no-servers" -> {
-                    if (ground.equals("fresh")) {
-                        throw new NoServersException(new ClusterException("No server starts."));
-                    }
-                    yield Verdict.unknown("nobody answered", "again");
-                }
-                case "has-no-servers" -> throw new NoServersException(new ClusterException("No server starts."));
                 case "breaks-us" -> throw new ClusterException("No cluster could be started.");
                 case "kills-us" -> throw new OutOfMemoryError("pretended");
                 case "hangs" -> {
@@ -92,9 +95,9 @@ final class Pretended implements Grading.Ledger, Grading.Watcher {
                     Spent.nothing().and(Stage.CHECKS, Duration.ofMillis(3)),
                     Map.of("zk1", "INFO all is well\n"));
             if (text.equals("doubtful") || text.equals("doubtful-once") && ground.equals("clean")) {
-                throw new DoubtException("The machine was too busy.", seen);
+                return new RunResult.Inconclusive("The machine was too busy.", seen);
             }
-            return seen;
+            return new RunResult.Judged(seen);
         }
 
         @Override

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
-import quorumbook.repl.workbook.Book;
 
 class RollTest {
     private static final Book BOOK = Book.in(Path.of(System.getProperty("quorumbook.home")));

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
@@ -19,7 +20,6 @@ import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.result.ResultJson;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.workbook.Book;
 
 /** What a run of grading leaves in its folder, and what the next one makes of it. */
 class StoreLedgerTest {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.run.WorkList.Shape;
-import quorumbook.repl.workbook.Book;
 
 class WorkListTest {
     private static final Book BOOK = Book.in(Path.of(".."));

@@ -3,39 +3,31 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Workbook;
 
 /** What a person does without typing it: they look at the servers before they go on, and press Ctrl-C. */
-class AsTypedIT extends AtADesk {
+class AsTypedIT extends AtThePrompt {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
     void theSubmissionWaitsWhereThePersonDid() throws Exception {
         CapturingScreen attended = new CapturingScreen("an answer");
-        try (Desk theirs = new Desk(
-                Book.in(HOME),
-                attended,
-                Optional.empty(),
-                () -> 1,
-                program::clusters,
-                Languages.of(program, attended))) {
-            Dialogue typing = new Dialogue(theirs);
-            theirs.open(LessonId.of("zookeeper/later-election"));
+        try (Workbook theirs = Workbook.inMemory(program, Book.in(HOME), attended, () -> 1)) {
+            PromptConversation typing = new PromptConversation(theirs);
+            theirs.navigator().open(LessonId.of("zookeeper/later-election"));
             typing.submit("/start zk1 zk2 zk3");
-            assertThat(Eventually.holds(PATIENCE, theirs::isAtRest)).isTrue();
+            assertThat(Eventually.holds(PATIENCE, theirs.session()::isAtRest)).isTrue();
             typing.submit("/start zk4");
             typing.submit("/stop zk4");
 
-            assertThat(Submission.text(theirs)).endsWith("""
+            assertThat(theirs.lesson().submission()).endsWith("""
                     /start zk1 zk2 zk3
                     /await
                     /start zk4
@@ -47,7 +39,7 @@ class AsTypedIT extends AtADesk {
 
     @Test
     void whatThePersonStoppedIsToBeStopped() throws Exception {
-        desk.open(LessonId.of("zookeeper/later-election"));
+        workbook.navigator().open(LessonId.of("zookeeper/later-election"));
         CompletableFuture<Turn> typing =
                 CompletableFuture.supplyAsync(() -> dialogue.submit("while (true) System.out.println(\"on\");"));
         assertThat(Eventually.holds(PATIENCE, () -> screen.text().contains("on")))
@@ -55,6 +47,6 @@ class AsTypedIT extends AtADesk {
         dialogue.interrupt();
         typing.join();
 
-        assertThat(Submission.text(desk)).containsPattern("; // stopped after \\d+ s\n");
+        assertThat(workbook.lesson().submission()).containsPattern("; // stopped after \\d+ s\n");
     }
 }

@@ -8,10 +8,10 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation.Turn;
 
 @Tag("smoke")
-class CheckCommandIT extends AtADesk {
+class CheckCommandIT extends AtThePrompt {
     @Test
     void aLongCheckSaysWhatItIsAtAndThenWhereAClaimBroke() {
-        desk.open(LessonId.of("zookeeper/compare-and-set"));
+        workbook.navigator().open(LessonId.of("zookeeper/compare-and-set"));
 
         assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
 

@@ -6,17 +6,18 @@ import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.page.Conversation.Turn;
 
-class ClassroomCommandsTest extends AtADesk {
+class ClassroomCommandsTest extends AtThePrompt {
     @Test
     void typedLinesAreSharedOnlyOnRequestAndTakenBackWithTheHand() throws Exception {
         try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
             dialogue.submit("/join " + teacher.invitation() + " \"Ana Example\"");
             eventuallyContains(screen::text, "You have joined the class as Ana Example.");
             assertThat(screen.text()).contains("your teacher sees");
-            desk.typed("String password = \"hunter2\";");
+            workbook.session().recordInput("String password = \"hunter2\";");
 
             dialogue.submit("/ask what is $password?");
             eventuallyContains(teacher::html, "what is $password?");
@@ -52,7 +53,8 @@ class ClassroomCommandsTest extends AtADesk {
 
     @Test
     void aSubmissionCannotJoinAClass() {
-        assertThat(Dialogue.unattended(desk).submit("/join")).isEqualTo(Turn.FAILED);
+        assertThat(InputDispatcher.forSubmission(workbook.session()).submit("/join"))
+                .isEqualTo(Turn.FAILED);
 
         assertThat(screen.text()).contains("/join is not allowed in a submission");
     }
@@ -63,10 +65,10 @@ class ClassroomCommandsTest extends AtADesk {
             Path handedIn = teacher.submissions().resolve("Ana/zookeeper/tree.jsh");
             dialogue.submit("/join " + teacher.invitation() + " Ana");
             dialogue.submit("/goto tree");
-            desk.typed("zk create /a");
+            workbook.session().recordInput("zk create /a");
             assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.DONE);
             eventuallyContains(screen::text, "Handed in");
-            desk.typed("zk delete /a");
+            workbook.session().recordInput("zk delete /a");
 
             assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.FAILED);
             assertThat(handedIn).content().doesNotContain("delete");

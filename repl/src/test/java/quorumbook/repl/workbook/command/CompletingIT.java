@@ -11,14 +11,14 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Suggestion;
 
 /** Tab where real servers know how to go on. */
-class CompletingIT extends AtADesk {
+class CompletingIT extends AtThePrompt {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
     void aPathGoesOnBehindAGivenValueThatStaysAsTyped() throws Exception {
         at("zookeeper/tree");
-        String root = desk.given().value("root");
-        String old = desk.given().value("old");
+        String root = workbook.session().given().value("root");
+        String old = workbook.session().given().value("old");
 
         assertThat(offered("zk ls $root/")).containsExactly("$root/" + old);
         assertThat(offered("zk ls ${root}/" + old.charAt(0))).containsExactly("${root}/" + old);
@@ -29,7 +29,7 @@ class CompletingIT extends AtADesk {
 
     @Test
     void theServersAreAskedBeforeAnythingWasTyped() throws Exception {
-        desk.open(LessonId.of("zookeeper/tree"));
+        workbook.navigator().open(LessonId.of("zookeeper/tree"));
 
         assertThat(Eventually.holds(PATIENCE, () -> offered("zk ls /").contains("/zookeeper")))
                 .isTrue();
@@ -58,8 +58,8 @@ class CompletingIT extends AtADesk {
     }
 
     private void at(String lesson) throws InterruptedException {
-        desk.open(LessonId.parse(lesson).orElseThrow());
-        desk.attempt();
+        workbook.navigator().open(LessonId.parse(lesson).orElseThrow());
+        workbook.session().attempt();
     }
 
     private List<String> offered(String line) {

@@ -6,13 +6,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.HelpCommand;
 
 /** What people bring along from tutorials, at a prompt with a real ZooKeeper server. */
 @Tag("smoke")
-class ForgivingPromptIT extends AtADesk {
+class ForgivingPromptIT extends AtThePrompt {
     @BeforeEach
     void openAnExercise() {
-        desk.open(LessonId.of("zookeeper/tree"));
+        workbook.navigator().open(LessonId.of("zookeeper/tree"));
     }
 
     private String outputOf(String text) {

@@ -9,10 +9,10 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation.Turn;
 
 /** Kafka's tools with the shell syntax and the addresses that tutorials use. */
-class KafkaPipesIT extends AtADesk {
+class KafkaPipesIT extends AtThePrompt {
     @Test
     void recordsGoInAndOutThroughPipesAndFiles() throws Exception {
-        desk.open(LessonId.of("kafka/topics-and-order"));
+        workbook.navigator().open(LessonId.of("kafka/topics-and-order"));
         Path in = Files.writeString(folder.resolve("in.txt"), "one\ntwo\n");
         Path out = folder.resolve("out.txt");
 
@@ -29,7 +29,9 @@ class KafkaPipesIT extends AtADesk {
         assertThat(turn).as(screen.text()).isEqualTo(Turn.DONE);
         assertThat(out).hasContent("two\nthree\n");
         assertThat(screen.text()).contains("\n1\n", "kafka3 killed");
-        assertThat(Submission.text(desk)).contains("<<END\none\ntwo\nEND").doesNotContain("in.txt");
+        assertThat(workbook.lesson().submission())
+                .contains("<<END\none\ntwo\nEND")
+                .doesNotContain("in.txt");
 
         assertThat(dialogue.submit("kafka-topics --zookeeper localhost:2181 --list"))
                 .isEqualTo(Turn.FAILED);

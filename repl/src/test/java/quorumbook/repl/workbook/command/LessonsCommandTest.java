@@ -10,7 +10,7 @@ import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.look.Row;
 
-class LessonsCommandTest extends AtADesk {
+class LessonsCommandTest extends AtThePrompt {
     private List<String> at80Columns(String command) {
         assertThat(dialogue.submit(command)).isEqualTo(Turn.DONE);
         return new PageWriter(Look.plain())
@@ -38,7 +38,7 @@ class LessonsCommandTest extends AtADesk {
                 .noneMatch(row -> row.startsWith(" "));
         assertThat(lessons)
                 .as("give every lesson a difficulty and minutes in lessons/syllabus.yaml")
-                .hasSameSizeAs(desk.book().syllabus().lessons())
+                .hasSameSizeAs(workbook.book().syllabus().lessons())
                 .allMatch(row -> row.matches(".* (easy|medium|hard) +\\d+ min"));
         assertThat(lessons.stream().map(row -> row.replaceFirst("\\d+ min$", "").length()))
                 .containsOnly(lessons.get(0).replaceFirst("\\d+ min$", "").length());

@@ -7,19 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Workbook;
 
 /** A right answer passes when it is pasted, and so does the file that {@code /submit} then writes. */
-class PastedAnswersIT extends AtADesk {
+class PastedAnswersIT extends AtThePrompt {
     /** Each check of this exercise injects faults and takes seconds, so the smoke test has one of its answers. */
     private static final String WITH_FAULTS = "zookeeper/compare-and-set";
 
@@ -61,25 +59,24 @@ class PastedAnswersIT extends AtADesk {
 
     private void assertPassesBothWays(String answer) throws Exception {
         LessonId exercise = LessonId.of(answer.substring(0, answer.lastIndexOf('/')));
-        desk.open(exercise);
+        workbook.navigator().open(exercise);
         dialogue.submitAll(
                 Files.readString(HOME.resolve("answers").resolve(answer)).strip());
         assertSolved(dialogue);
-        String submission = Submission.text(desk);
+        String submission = workbook.lesson().submission();
 
-        desk.close();
-        desk = new Desk(
-                Book.in(HOME), screen, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
-        desk.open(exercise);
-        Dialogue grading = new Dialogue(desk);
+        workbook.close();
+        workbook = Workbook.inMemory(program, Book.in(HOME), screen, () -> 1);
+        workbook.navigator().open(exercise);
+        PromptConversation grading = new PromptConversation(workbook);
         grading.inputs(submission).forEach(grading::submit);
 
         assertSolved(grading);
     }
 
-    private void assertSolved(Dialogue prompt) throws InterruptedException {
+    private void assertSolved(PromptConversation prompt) throws InterruptedException {
         // The test checks sooner than a person could, so callbacks of the answer may still be running.
-        desk.attempt().bench().expectLateWork();
+        workbook.session().attempt().bench().expectLateWork();
         assertThat(prompt.submit("/check")).as(screen.text()).isEqualTo(Turn.DONE);
     }
 }

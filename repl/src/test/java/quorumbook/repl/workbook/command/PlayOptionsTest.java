@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.repl.attempt.command.Words;
 
 class PlayOptionsTest {
     @Test

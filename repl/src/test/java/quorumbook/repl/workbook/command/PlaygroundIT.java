@@ -14,14 +14,13 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Workbook;
 
 /** A visit to the playground in the middle of an exercise. It passes whether or not ports 2181 and 9092 are free. */
-class PlaygroundIT extends AtADesk {
+class PlaygroundIT extends AtThePrompt {
     private String outputOf(String text, Turn expected) {
         int before = screen.text().length();
         Turn turn = dialogue.submitAll(text);
@@ -37,32 +36,32 @@ class PlaygroundIT extends AtADesk {
     @Test
     void playingChangesNeitherTheAttemptNorTheStoredProgress() throws Exception {
         Path data = folder.resolve("data");
-        desk.close();
-        desk = new Desk(
+        workbook.close();
+        workbook = new Workbook(
+                program,
                 Book.in(HOME),
                 screen,
                 Optional.of(Journal.at(data.resolve("journal"))),
                 () -> 1,
-                program::clusters,
-                Languages.of(program, screen));
-        desk.open(LessonId.of("zookeeper/tree"));
-        try (PlayMode mode = PlayMode.off(desk, program)) {
-            dialogue = new Dialogue(mode);
+                program::clusters);
+        workbook.navigator().open(LessonId.of("zookeeper/tree"));
+        try (PromptConversation prompt = new PromptConversation(workbook)) {
+            dialogue = prompt;
             outputOf("zk create /lesson kept\nint mine = 41");
             Map<Path, String> stored = contents(data);
-            String submission = Submission.text(desk);
+            String submission = workbook.lesson().submission();
 
             assertThat(outputOf("/play kafka --brokers 9", Turn.FAILED)).contains("1 to 5");
-            assertThat(mode.isOn()).isFalse();
+            assertThat(workbook.playground().isPresent()).isFalse();
             String welcome = outputOf("/play");
-            useBothClusters(mode.desk().attempt().cluster(), welcome);
+            useBothClusters(workbook.session().attempt().cluster(), welcome);
             breakAndReset();
-            Cluster last = mode.desk().attempt().cluster();
+            Cluster last = workbook.session().attempt().cluster();
             outputOf("/back");
 
             assertThat(last.conditions().values()).containsOnly(Condition.STOPPED);
-            assertThat(stored).hasSize(2).isEqualTo(contents(data));
-            assertThat(Submission.text(desk)).isEqualTo(submission);
+            assertThat(stored).hasSize(3).isEqualTo(contents(data));
+            assertThat(workbook.lesson().submission()).isEqualTo(submission);
             assertThat(dialogue.prompt()).isEqualTo("tree> ");
             assertThat(outputOf("zk get /lesson\nmine + 1")).contains("kept", "42");
         }

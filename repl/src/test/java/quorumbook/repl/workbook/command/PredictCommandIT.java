@@ -9,10 +9,10 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation.Turn;
 
 @Tag("smoke")
-class PredictCommandIT extends AtADesk {
+class PredictCommandIT extends AtThePrompt {
     @Test
     void anUnreadableAnswerIsNotLockedInAndGetsAnExample() {
-        desk.open(LessonId.of("zookeeper/node-kinds"));
+        workbook.navigator().open(LessonId.of("zookeeper/node-kinds"));
 
         assertThat(dialogue.submit("/predict after-delete seven")).isEqualTo(Turn.FAILED);
         assertThat(screen.text())
@@ -22,7 +22,7 @@ class PredictCommandIT extends AtADesk {
         assertThat(screen.text()).doesNotContain("Locked in");
 
         dialogue.submit("int next = 7");
-        int number = List.copyOf(desk.lab().questions().keySet()).indexOf("after-delete") + 1;
+        int number = List.copyOf(workbook.session().lab().questions().keySet()).indexOf("after-delete") + 1;
         assertThat(dialogue.submit("/predict " + number + " $next")).isEqualTo(Turn.DONE);
         assertThat(screen.text()).contains("Locked in: after-delete = 7.");
         dialogue.submit("/predict after-delete eight");

@@ -10,14 +10,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.workbook.Journal;
-import quorumbook.repl.workbook.Languages;
 import quorumbook.repl.workbook.Standing;
+import quorumbook.repl.workbook.Workbook;
 
 /** The journal was written by commit fddade1e, when the lessons had another order: tree is solved, and sessions is open. */
-class ReleasedProgressTest extends AtADesk {
+class ReleasedProgressTest extends AtThePrompt {
     private static final String NOT_OPENED = "Earlier lessons that you have not opened yet: ";
     private static final String SOLVED = "You have already solved this exercise.";
 
@@ -26,24 +25,18 @@ class ReleasedProgressTest extends AtADesk {
         Path journal = Files.copy(
                 HOME.resolve("repl/src/test/resources/released/data/progress.journal"),
                 folder.resolve("progress.journal"));
-        desk.close();
-        desk = new Desk(
-                Book.in(HOME),
-                screen,
-                Optional.of(Journal.at(journal)),
-                () -> 1,
-                () -> {
-                    throw new ClusterException("Moving between lessons needs no servers.");
-                },
-                Languages.of(program, screen));
-        dialogue = new Dialogue(desk);
-        desk.resume();
+        workbook.close();
+        workbook = new Workbook(program, Book.in(HOME), screen, Optional.of(Journal.at(journal)), () -> 1, () -> {
+            throw new ClusterException("Moving between lessons needs no servers.");
+        });
+        dialogue = new PromptConversation(workbook);
+        workbook.navigator().resume();
     }
 
     /** Types /next until another lesson opens, and returns the last page. */
     private String nextLesson() {
-        LessonId before = desk.lesson().id();
-        for (int parts = 0; parts < 50 && desk.lesson().id().equals(before); parts++) {
+        LessonId before = workbook.lesson().id();
+        for (int parts = 0; parts < 50 && workbook.lesson().id().equals(before); parts++) {
             dialogue.submit("/next");
         }
         return lastPage();
@@ -55,8 +48,8 @@ class ReleasedProgressTest extends AtADesk {
 
     @Test
     void theSameLessonOpensWithTheSameValuesAndWhatWasSolvedStaysSolved() {
-        assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/sessions"));
-        assertThat(desk.given().seed()).isEqualTo(1181315246L);
+        assertThat(workbook.lesson().id()).isEqualTo(LessonId.of("zookeeper/sessions"));
+        assertThat(workbook.session().given().seed()).isEqualTo(1181315246L);
 
         dialogue.submit("/lessons");
         assertThat(lastPage()).contains("solved  tree ", "opened  sessions ", "new  one-shot-watches ");
@@ -68,7 +61,7 @@ class ReleasedProgressTest extends AtADesk {
 
         String note = nextLesson().lines().findFirst().orElseThrow();
 
-        assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/install"));
+        assertThat(workbook.lesson().id()).isEqualTo(LessonId.of("zookeeper/install"));
         assertThat(note).startsWith(NOT_OPENED).contains("one-shot-watches").doesNotContain("tree", "sessions");
     }
 
@@ -83,25 +76,26 @@ class ReleasedProgressTest extends AtADesk {
     @Test
     void aSolvedExerciseIsAnnouncedAndStaysSolvedWhenItIsSkipped() {
         LessonId tree = LessonId.of("zookeeper/tree");
-        desk.open(desk.book().syllabus().previous(tree).orElseThrow());
+        workbook.navigator().open(workbook.book().syllabus().previous(tree).orElseThrow());
 
         assertThat(nextLesson()).startsWith(SOLVED);
         dialogue.submit("/skip");
 
-        assertThat(desk.lesson().id()).isEqualTo(LessonId.of("zookeeper/node-kinds"));
-        assertThat(desk.standing().lesson(tree.toString()).orElseThrow().mark()).isEqualTo(Standing.Mark.PASSED);
+        assertThat(workbook.lesson().id()).isEqualTo(LessonId.of("zookeeper/node-kinds"));
+        assertThat(workbook.standing().lesson(tree.toString()).orElseThrow().mark())
+                .isEqualTo(Standing.Mark.PASSED);
     }
 
     @Test
     void aLearnerWhoOpensEveryLessonOfATrackInOrderGetsNoNote() {
         dialogue.submit("/goto kafka/introduction");
-        while (desk.book().syllabus().next(desk.lesson().id()).isPresent()) {
+        while (workbook.book().syllabus().next(workbook.lesson().id()).isPresent()) {
             assertThat(nextLesson()).doesNotContain(NOT_OPENED, SOLVED);
         }
     }
 
     private void goToTheEndOfTheChapter() {
-        while (!desk.lesson().id().equals(LessonId.of("zookeeper/persistent-watches"))) {
+        while (!workbook.lesson().id().equals(LessonId.of("zookeeper/persistent-watches"))) {
             assertThat(nextLesson()).doesNotContain(NOT_OPENED);
         }
     }

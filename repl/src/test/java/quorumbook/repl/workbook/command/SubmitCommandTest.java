@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.page.Conversation.Turn;
 
 /** Files of an attempt, none of whose lines has been run: no server is needed for what is written. */
-class SubmitCommandTest extends AtADesk {
+class SubmitCommandTest extends AtThePrompt {
     @Test
     void anAttemptIsWrittenWhereGradersLookForIt() throws Exception {
         Path handedIn = folder.resolve("no/such/folder");
@@ -34,27 +36,30 @@ class SubmitCommandTest extends AtADesk {
 
         String written = Files.readString(folder.resolve("tree.jsh"));
         assertThat(AnswerNote.in(written)).isEqualTo(AnswerNote.OPENED);
-        assertThat(Submission.draw(desk.lab(), written)).hasValue(1);
+        assertThat(Submission.draw(workbook.session().lab(), written)).hasValue(1);
     }
 
     @Test
     void theDrawThatQuestionsWereAnsweredForIsHandedIn() throws Exception {
         dialogue.submit("/goto node-kinds");
-        desk.typed("/predict after-delete 9");
+        workbook.session().recordInput("/predict after-delete 9");
 
         dialogue.submit("/submit " + folder);
 
         String written = Files.readString(folder.resolve("zookeeper/node-kinds.jsh"));
-        assertThat(Submission.draw(desk.lab(), written)).hasValue(desk.given().seed());
+        assertThat(Submission.draw(workbook.session().lab(), written))
+                .hasValue(workbook.session().given().seed());
         assertThat(written).endsWith("\n/predict after-delete 9\n");
     }
 
     @Test
     void whatWasTypedToAToolIsHandedInWithIt() {
         dialogue.submit("/goto topics-and-order");
-        String ana = desk.given().value("ana");
-        desk.typed("kafka-console-producer --topic " + desk.given().value("topic"));
-        desk.typed().toProgram(List.of(ana + ":1", "another:1"));
+        String ana = workbook.session().given().value("ana");
+        workbook.session()
+                .recordInput("kafka-console-producer --topic "
+                        + workbook.session().given().value("topic"));
+        workbook.session().typed().toProgram(List.of(ana + ":1", "another:1"));
 
         dialogue.submit("/submit " + folder);
 
@@ -69,7 +74,7 @@ class SubmitCommandTest extends AtADesk {
     @Test
     void filesThatAnEditorHasWrittenAreHandedInAsJavaThatWritesThem() throws Exception {
         dialogue.submit("/goto install");
-        Path theirs = Path.of(desk.attempt().given().value("folder"));
+        Path theirs = Path.of(workbook.session().attempt().given().value("folder"));
         try {
             Files.createDirectories(theirs.resolve("zk1/data/version-2"));
             Files.writeString(theirs.resolve("zk1/data/version-2/acceptedEpoch"), "1");
@@ -83,10 +88,10 @@ class SubmitCommandTest extends AtADesk {
                         "tickTime=400",
                         ("dataDir=" + given("folder") + "/zk1/data"));
                     """).doesNotContain("acceptedEpoch");
-            assertThat(Submission.draw(desk.lab(), written))
-                    .hasValue(desk.given().seed());
+            assertThat(Submission.draw(workbook.session().lab(), written))
+                    .hasValue(workbook.session().given().seed());
         } finally {
-            desk.attempt().clear();
+            workbook.session().attempt().clear();
         }
     }
 
@@ -124,7 +129,7 @@ class SubmitCommandTest extends AtADesk {
 
     @Test
     void whatHasPassedIsHandedInFromAnyLesson() throws Exception {
-        desk.solutions().keep(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
+        workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
         assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.DONE);
         assertThat(folder.resolve("zookeeper/lock.jsh")).hasContent("// zookeeper/lock\nzk ls /\n");
 
@@ -140,7 +145,7 @@ class SubmitCommandTest extends AtADesk {
 
     @Test
     void aProgramThatIsHandedInForAnotherExerciseIsGivenNoRival() throws Exception {
-        desk.solutions().keep(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
+        workbook.solutions().keep(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
         Files.createDirectories(folder.resolve("zookeeper"));
         Files.writeString(folder.resolve("zookeeper/lock.java"), "class Lock {}");
         type("zk create /a");
@@ -153,11 +158,11 @@ class SubmitCommandTest extends AtADesk {
     @Test
     void whatWasDefinedInAnAttemptBeforeIsHandedInWithWhatRestsOnIt() throws Exception {
         dialogue.submit("/goto lock");
-        desk.java("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
-        desk.java("int two() { return 2; }");
-        desk.java("String ofAnotherExercise() { return given(\"folder\"); }");
-        desk.java("int four() { return 2 * two(); }");
-        desk.typed("int four() { return 2 * two(); }");
+        workbook.session().java("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
+        workbook.session().java("int two() { return 2; }");
+        workbook.session().java("String ofAnotherExercise() { return given(\"folder\"); }");
+        workbook.session().java("int four() { return 2 * two(); }");
+        workbook.session().recordInput("int four() { return 2 * two(); }");
 
         dialogue.submit("/submit " + folder);
 
@@ -173,7 +178,8 @@ class SubmitCommandTest extends AtADesk {
 
     @Test
     void aLineThatIsTypedLaterDoesNotTakeThePlaceOfWhatHasPassed() throws Exception {
-        desk.solutions().keep(LessonId.of("zookeeper/tree"), "// zookeeper/tree, answered for draw 1\nzk create /a\n");
+        workbook.solutions()
+                .keep(LessonId.of("zookeeper/tree"), "// zookeeper/tree, answered for draw 1\nzk create /a\n");
         type("zk ls /");
 
         dialogue.submit("/submit " + folder);
@@ -238,7 +244,7 @@ class SubmitCommandTest extends AtADesk {
         Path place = Files.createDirectories(folder.resolve("zookeeper"));
         Path tree = Files.writeString(place.resolve("tree.jsh"), "earlier");
         Path lock = Files.writeString(place.resolve("lock.jsh"), "earlier");
-        desk.solutions().keep(LessonId.of("zookeeper/lock"), "solved");
+        workbook.solutions().keep(LessonId.of("zookeeper/lock"), "solved");
         type("zk ls /");
 
         assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.FAILED);
@@ -249,10 +255,10 @@ class SubmitCommandTest extends AtADesk {
     }
 
     private void type(String line) {
-        if (!desk.hasLab()) {
+        if (!workbook.session().hasLab()) {
             dialogue.submit("/goto tree");
         }
-        desk.typed(line);
+        workbook.session().recordInput(line);
     }
 
     private static List<String> names(Path folder) throws IOException {

@@ -10,10 +10,10 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Conversation.Turn;
 
 @Tag("smoke")
-class TimelineCommandIT extends AtADesk {
+class TimelineCommandIT extends AtThePrompt {
     @Test
     void drawsTheAttemptAndWritesItForABrowser(@TempDir Path folder) {
-        desk.open(LessonId.of("zookeeper/first-start"));
+        workbook.navigator().open(LessonId.of("zookeeper/first-start"));
         dialogue.submit("/start zk1");
 
         assertThat(dialogue.submit("/timeline")).isEqualTo(Turn.DONE);

@@ -4,24 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Screen;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
+import quorumbook.repl.workbook.Workbook;
 
 /** What was typed and not done: by whose fault, whoever judges it must know. */
-class TroubleIT extends AtADesk {
+class TroubleIT extends AtThePrompt {
     private static final Pattern PROCESS = Pattern.compile("process (\\d+) runs");
 
     @BeforeEach
     void openAnExercise() {
-        desk.open(LessonId.of("zookeeper/node-kinds"));
+        workbook.navigator().open(LessonId.of("zookeeper/node-kinds"));
     }
 
     private void failed(String line) {
@@ -42,7 +41,7 @@ class TroubleIT extends AtADesk {
         failed("/predict after-delete 5");
         failed("/kill zk1");
 
-        assertThat(desk.trouble()).isEmpty();
+        assertThat(workbook.session().infrastructureFailure()).isEmpty();
     }
 
     @Test
@@ -62,7 +61,7 @@ class TroubleIT extends AtADesk {
             signal("CONT", server);
         }
 
-        assertThat(desk.trouble()).get().asString().isNotBlank();
+        assertThat(workbook.session().infrastructureFailure()).get().asString().isNotBlank();
     }
 
     @Test
@@ -74,16 +73,15 @@ class TroubleIT extends AtADesk {
                     }
                     return method.invoke(screen, arguments);
                 });
-        desk.close();
-        desk = new Desk(
-                desk.book(), broken, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
-        dialogue = Dialogue.unattended(desk);
+        workbook.close();
+        workbook = Workbook.inMemory(program, workbook.book(), broken, () -> 1);
         openAnExercise();
 
-        failed("/predict after-delete 5");
+        assertThat(InputDispatcher.forSubmission(workbook.session()).submit("/predict after-delete 5"))
+                .isEqualTo(Turn.FAILED);
 
         assertThat(screen.text()).contains("on our side");
-        assertThat(desk.trouble()).get().asString().contains("a bug");
+        assertThat(workbook.session().infrastructureFailure()).get().asString().contains("a bug");
     }
 
     private static void signal(String name, String process) throws IOException, InterruptedException {

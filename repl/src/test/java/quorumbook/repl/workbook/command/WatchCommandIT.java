@@ -17,7 +17,7 @@ import quorumbook.repl.page.Conversation.Turn;
 
 /** Working in an editor of one's own, beside the workbook. */
 @Tag("smoke")
-class WatchCommandIT extends AtADesk {
+class WatchCommandIT extends AtThePrompt {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String RIGHT = """
             zk create $root/$stock
@@ -29,7 +29,7 @@ class WatchCommandIT extends AtADesk {
 
     @BeforeEach
     void openTheTree() {
-        desk.open(LessonId.parse("zookeeper/tree").orElseThrow());
+        workbook.navigator().open(LessonId.parse("zookeeper/tree").orElseThrow());
     }
 
     @Test
@@ -43,7 +43,7 @@ class WatchCommandIT extends AtADesk {
         shows("Solved.");
         // What the run before created would be in the way.
         assertThat(screen.text()).doesNotContain("Node already exists");
-        assertThat(desk.solutions().of(desk.lesson().id()))
+        assertThat(workbook.solutions().of(workbook.lesson().id()))
                 .contains("// zookeeper/tree, answered for draw 1\n// /answer opened: no\n" + RIGHT);
 
         save(file, "int x = ;\n" + RIGHT);

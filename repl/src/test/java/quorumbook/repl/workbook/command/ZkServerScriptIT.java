@@ -7,21 +7,22 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.history.Event;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.page.Suggestion;
 
 /** {@code zkServer.sh} on real servers, typed as in a submission that is being graded. */
-class ZkServerScriptIT extends AtADesk {
+class ZkServerScriptIT extends AtThePrompt {
     private static final String ERROR = "Error contacting service. It is probably not running.";
 
     private String outputOf(String text) {
         int before = screen.text().length();
-        Dialogue.unattended(desk).submitAll(text);
+        InputDispatcher.forSubmission(workbook.session()).submitAll(text);
         return screen.text().substring(before);
     }
 
     @Test
     void itControlsServersAndIsRecordedAsThePromptCommands() throws InterruptedException {
-        desk.open(LessonId.of("zookeeper/first-start"));
+        workbook.navigator().open(LessonId.of("zookeeper/first-start"));
 
         assertThat(outputOf("bin/zkServer.sh start zk1\n/await")).contains("Starting zookeeper ... STARTED");
         assertThat(outputOf("zkServer.sh status zk1")).contains(ERROR, "zk1 is running");
@@ -35,10 +36,10 @@ class ZkServerScriptIT extends AtADesk {
         assertThat(outputOf("zkServer.sh stop zk2")).contains("Stopping zookeeper ... STOPPED");
         assertThat(outputOf("zkServer.sh stop")).contains("Which server?");
 
-        assertThat(desk.attempt().history().all(Event.Done.class))
+        assertThat(workbook.session().attempt().history().all(Event.Done.class))
                 .extracting(done -> done.proof().node() + " " + done.proof().verb())
                 .containsExactly("zk1 started", "zk2 started", "zk3 started", "zk1 restarted", "zk2 stopped");
-        assertThat(Submission.text(desk))
+        assertThat(workbook.lesson().submission())
                 .containsSubsequence("/start zk1", "/start zk2", "/start zk3", "/restart zk1", "/stop zk2")
                 .doesNotContain("zkServer");
         assertThat(outputOf("zkServer.sh stop zk2")).contains("is not running").doesNotContain("STOPPED");
@@ -49,7 +50,7 @@ class ZkServerScriptIT extends AtADesk {
 
     @Test
     void itStartsAServerFromTheFileThatTheLearnerWrote() throws InterruptedException {
-        desk.open(LessonId.of("zookeeper/install"), System.nanoTime(), 0);
+        workbook.navigator().open(LessonId.of("zookeeper/install"), System.nanoTime(), 0);
         try {
             assertThat(outputOf("zkServer.sh start zk1"))
                     .contains("there is no file")
@@ -65,7 +66,7 @@ class ZkServerScriptIT extends AtADesk {
                             () -> outputOf("zkServer.sh status zk1").contains("Mode: standalone")))
                     .isTrue();
         } finally {
-            desk.attempt().clear();
+            workbook.session().attempt().clear();
         }
     }
 }

@@ -12,12 +12,12 @@ class ElectionInBrowserIT extends PageInBrowser {
     @Test
     void anExerciseThatCountsEveryZxidIsSolvedWithAClickAndItsElectionCanBeReplayed() throws Exception {
         LessonId lesson = LessonId.of("zookeeper/later-election");
-        String answer = desk.book().answer(lesson).orElseThrow();
-        desk.open(lesson);
+        String answer = workbook.book().answer(lesson).orElseThrow();
+        workbook.navigator().open(lesson);
         showPage();
         type(answer.substring(0, answer.indexOf("/kill zk3")));
         awaitText("#zk3", "0x100000008");
-        awaitText("#tree", desk.given().values().get("news"));
+        awaitText("#tree", workbook.session().given().values().get("news"));
 
         clickOn("#zk3 summary");
         clickOn("#zk3 [data-verb=kill]");
@@ -52,7 +52,7 @@ class ElectionInBrowserIT extends PageInBrowser {
 
     @Test
     void aMenuKeepsItsFocusAcrossUpdatesAndAFailedCheckLinksToItsMoment() throws Exception {
-        desk.open(LessonId.of("zookeeper/first-start"));
+        workbook.navigator().open(LessonId.of("zookeeper/first-start"));
         type("/start zk1 zk2 zk3 zk4\n/await");
         showPage();
         type("zk create /app <img/src=x>\nzk create -e /app/worker\nzk get -w /app");

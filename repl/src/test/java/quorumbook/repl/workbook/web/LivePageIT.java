@@ -15,15 +15,15 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.page.RemoteCommands;
-import quorumbook.repl.workbook.Typed;
 
 /** The page's HTTP interface, on one ZooKeeper server. */
 class LivePageIT extends WorkbookWithPage {
     @Test
     @Tag("smoke")
     void thePageFollowsTheTreeAndAClickBecomesPartOfTheSubmission() throws Exception {
-        desk.open(LessonId.of("zookeeper/tree"));
+        workbook.navigator().open(LessonId.of("zookeeper/tree"));
         openPage();
         // A creation is listed as an event only if the page has read the tree before it.
         awaitPage("From the data files");
@@ -38,7 +38,7 @@ class LivePageIT extends WorkbookWithPage {
         var response = click("attempt=1&verb=kill&server=zk1");
         assertThat(runClick()).isEqualTo("/kill zk1");
         assertThat(response.get().statusCode()).isEqualTo(200);
-        assertThat(desk.typed().all())
+        assertThat(workbook.session().typed().all())
                 .extracting(Typed::text)
                 .endsWith("/kill zk1")
                 .doesNotContain("/web --no-open");
@@ -51,13 +51,13 @@ class LivePageIT extends WorkbookWithPage {
 
     @Test
     void theTreeFromTheDataFilesIsTheOneThatAClientSees() throws Exception {
-        desk.open(LessonId.of("zookeeper/tree"));
-        ZooKeeper client = desk.attempt().bench().zooKeeper();
+        workbook.navigator().open(LessonId.of("zookeeper/tree"));
+        ZooKeeper client = workbook.session().attempt().bench().zooKeeper();
         client.multi(List.of(create("/kept", CreateMode.PERSISTENT), create("/in-snapshot", CreateMode.CONTAINER)));
         client.create("/no-data", null, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
         // A server writes a snapshot when it starts.
         type("/restart zk1\n/await");
-        ZooKeeper again = desk.attempt().bench().zooKeeper();
+        ZooKeeper again = workbook.session().attempt().bench().zooKeeper();
         assertThatThrownBy(() ->
                         again.multi(List.of(create("/rolled-back", CreateMode.PERSISTENT), Op.delete("/absent", -1))))
                 .isInstanceOf(KeeperException.NoNodeException.class);
@@ -77,7 +77,7 @@ class LivePageIT extends WorkbookWithPage {
 
     @Test
     void oneAddressServesLessonsResetsAndThePlaygroundUntilTheWorkbookEnds() throws Exception {
-        desk.open(LessonId.of("zookeeper/tree"));
+        workbook.navigator().open(LessonId.of("zookeeper/tree"));
         type("zk create /before-reset");
         openPage();
         awaitPage(">before-reset<");
@@ -90,13 +90,13 @@ class LivePageIT extends WorkbookWithPage {
         type("/goto first-steps");
         awaitPage("This lesson has no servers");
 
-        mode.close();
+        dialogue.close();
         assertThatIOException().isThrownBy(() -> get(address));
     }
 
     @Test
     void theAddressForTheBrowsersCommandLineWorksOnce() throws Exception {
-        try (LivePage page = LivePage.start(desk, () -> desk, new RemoteCommands())) {
+        try (LivePage page = LivePage.start(workbook, new RemoteCommands())) {
             URI once = page.singleUseAddress();
 
             assertThat(get(once.resolve("wrong")).statusCode()).isEqualTo(403);

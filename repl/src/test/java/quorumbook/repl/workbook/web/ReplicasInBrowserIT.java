@@ -20,15 +20,19 @@ import quorumbook.lessons.LessonId;
 class ReplicasInBrowserIT extends PageInBrowser {
     @Test
     void aPausedFollowerFallsBehindAndLeavesTheIsr() throws Exception {
-        desk.open(LessonId.of("kafka/acks"));
-        Admin admin = desk.attempt().bench().admin();
+        workbook.navigator().open(LessonId.of("kafka/acks"));
+        Admin admin = workbook.session().attempt().bench().admin();
         int victim = admin.describeMetadataQuorum().quorumInfo().get().leaderId() == 3 ? 2 : 3;
         int other = 5 - victim;
         Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, other, victim), 1, List.of(other, 1, victim));
         admin.createTopics(List.of(new NewTopic("invoices", replicas))).all().get();
         showPage();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", desk.attempt().cluster().bootstrapServers(), "acks", "1"),
+                Map.of(
+                        "bootstrap.servers",
+                        workbook.session().attempt().cluster().bootstrapServers(),
+                        "acks",
+                        "1"),
                 new StringSerializer(),
                 new StringSerializer())) {
             send(producer, 0, 60);
@@ -64,7 +68,7 @@ class ReplicasInBrowserIT extends PageInBrowser {
 
     @Test
     void zooKeeperAndKafkaFitOnOnePageInThePlayground() throws Exception {
-        desk.open(desk.book().syllabus().first());
+        workbook.navigator().open(workbook.book().syllabus().first());
         showPage();
         awaitText("#stage", "no servers");
         type("/play both\nzk create -e /worker up\nkafka-topics --create --topic orders --partitions 2");

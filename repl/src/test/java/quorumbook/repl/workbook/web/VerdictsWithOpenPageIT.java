@@ -27,7 +27,7 @@ class VerdictsWithOpenPageIT extends WorkbookWithPage {
     }
 
     private List<String> counters() throws InterruptedException {
-        Cluster cluster = desk.attempt().cluster();
+        Cluster cluster = workbook.session().attempt().cluster();
         return Stream.of("mntr", "srvr")
                 .flatMap(word -> FourLetterWords.ask(word, NodeId.zk(1), cluster.client(NodeId.zk(1)), PATIENCE)
                         .lines())
@@ -63,8 +63,8 @@ class VerdictsWithOpenPageIT extends WorkbookWithPage {
     }
 
     private void solve(String exercise) {
-        desk.open(LessonId.of(exercise));
+        workbook.navigator().open(LessonId.of(exercise));
         // A line of a right answer may fail, such as a watch on a znode that does not exist.
-        dialogue.submitAll(desk.book().answer(LessonId.of(exercise)).orElseThrow());
+        dialogue.submitAll(workbook.book().answer(LessonId.of(exercise)).orElseThrow());
     }
 }

@@ -18,15 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.Book;
-import quorumbook.repl.workbook.Desk;
-import quorumbook.repl.workbook.Languages;
-import quorumbook.repl.workbook.Program;
-import quorumbook.repl.workbook.command.Dialogue;
-import quorumbook.repl.workbook.command.PlayMode;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.command.PromptConversation;
 
 /** A workbook with real servers as processes, whose prompt is the test's thread. */
 abstract class WorkbookWithPage {
@@ -41,24 +39,23 @@ abstract class WorkbookWithPage {
     final CapturingScreen screen = new CapturingScreen("unused");
 
     Program program;
-    Desk desk;
-    PlayMode mode;
-    Dialogue dialogue;
+    Workbook workbook;
+
+    PromptConversation dialogue;
     URI address;
 
     @BeforeEach
     void startWorkbook() {
         program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
-        desk = new Desk(
-                Book.in(HOME), screen, Optional.empty(), () -> 1, program::clusters, Languages.of(program, screen));
-        mode = PlayMode.off(desk, program);
-        dialogue = new Dialogue(mode);
+        workbook = Workbook.inMemory(program, Book.in(HOME), screen, () -> 1);
+
+        dialogue = new PromptConversation(workbook);
     }
 
     @AfterEach
     void endWorkbook() {
-        mode.close();
-        desk.close();
+        dialogue.close();
+        workbook.close();
         program.close();
     }
 

@@ -26,7 +26,7 @@ import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.net.http.Secrets;
-import quorumbook.repl.workbook.Program;
+import quorumbook.repl.runtime.Program;
 
 /** A Kafka broker for one run of {@code grade}. Its data is deleted when it ends. */
 public final class EmbeddedBroker implements AutoCloseable {

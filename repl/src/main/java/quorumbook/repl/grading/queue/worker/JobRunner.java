@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.run.Paper;
-import quorumbook.repl.grading.run.PaperJudge;
+import quorumbook.repl.grading.run.RetryingGrader;
 import quorumbook.repl.grading.run.Tried;
 
 /** Runs the long steps of one slot on a thread of their own, so that the slot can renew its lock meanwhile. */
@@ -27,7 +27,7 @@ final class JobRunner implements AutoCloseable {
     });
 
     // Used on that thread only.
-    private @Nullable PaperJudge judge;
+    private @Nullable RetryingGrader judge;
 
     /** @param fixedPorts held while an exercise runs whose submission chooses the ports, which another slot's may choose too */
     JobRunner(WorkerSetup setup, Lock fixedPorts) {
@@ -54,8 +54,8 @@ final class JobRunner implements AutoCloseable {
     /** All jobs of a run have the same limit. */
     private Tried judge(Paper paper, Duration limit) throws InterruptedException {
         if (judge == null) {
-            judge = new PaperJudge(
-                    setup.results(), () -> setup.examiners().apply(limit), PaperJudge.timeoutFor(limit), () -> false);
+            judge = new RetryingGrader(
+                    setup.results(), () -> setup.runners().apply(limit), RetryingGrader.timeoutFor(limit), () -> false);
         }
         try {
             return judge.judge(paper);
@@ -70,7 +70,7 @@ final class JobRunner implements AutoCloseable {
     }
 
     private void endServers() {
-        PaperJudge ending = judge;
+        RetryingGrader ending = judge;
         judge = null;
         if (ending != null) {
             ending.close();

@@ -2,17 +2,17 @@ package quorumbook.repl.grading.queue.worker;
 
 import java.time.Duration;
 import java.util.function.Function;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.queue.GraderVersion;
-import quorumbook.repl.grading.run.Examining;
 import quorumbook.repl.grading.run.Results;
-import quorumbook.repl.workbook.Book;
+import quorumbook.repl.grading.run.Runner;
 
 /**
  * What a worker judges with.
  *
  * @param name unique among the workers of a queue
  * @param slots how many jobs it judges at once
- * @param examiners creates an examiner, with clusters of its own, for a time limit of submissions
+ * @param runners creates a runner, with clusters of its own, for a time limit of submissions
  */
 public record WorkerSetup(
         String name,
@@ -20,4 +20,4 @@ public record WorkerSetup(
         GraderVersion version,
         Book book,
         Results results,
-        Function<Duration, Examining> examiners) {}
+        Function<Duration, Runner> runners) {}

@@ -1,0 +1,5 @@
+package quorumbook.repl.grading.broken;
+
+import quorumbook.repl.workbook.Workbook;
+
+record GradingKnowsWorkbook(Workbook workbook) {}

@@ -1,0 +1,154 @@
+package quorumbook.repl;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+import quorumbook.labs.cluster.Backends;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.cli.Prompt;
+import quorumbook.repl.cli.terminal.InteractivePrompt;
+import quorumbook.repl.cli.terminal.InteractiveScreen;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.cli.terminal.ScriptedRun;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.command.PromptConversation;
+
+/** Runs the workbook in a terminal, or on a script from standard input. */
+final class PromptLauncher {
+    /** In the playground, this command waits for the servers and prints their addresses. */
+    private static final String SHOW_PLAYGROUND = "/play";
+
+    private static final LongSupplier SEEDS = () -> ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE);
+
+    private PromptLauncher() {}
+
+    /** Returns the exit code. */
+    static int open(RuntimeChoice choice, Prompt.Start start) {
+        // Finding the terminal takes as long as all else before the first page.
+        FutureTask<Optional<InteractiveScreen>> finding =
+                new FutureTask<>(() -> InteractiveScreen.open(System.getenv()));
+        inBackground(finding);
+        try {
+            Places usual = Places.ofThisUser();
+            Book book = Book.of(usual, start.course());
+            Places places = book.course().isPresent()
+                    ? usual.forCourse(book.course().get().name())
+                    : usual;
+            book.lesson(book.syllabus().first()); // read ahead
+            Program program = Program.begin(places, choice);
+            Optional<InteractiveScreen> terminal = found(finding);
+            return terminal.isEmpty()
+                    ? script(program, book, start.playground())
+                    : interactive(program, book, terminal.get(), start.playground());
+        } catch (RuntimeException e) {
+            found(finding).ifPresent(InteractiveScreen::close);
+            throw e;
+        }
+    }
+
+    private static Optional<InteractiveScreen> found(FutureTask<Optional<InteractiveScreen>> finding) {
+        try {
+            return finding.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("looking for a terminal failed", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private static int interactive(
+            Program begun, Book book, InteractiveScreen terminal, Optional<ClusterSpec> playground) {
+        Places places = begun.places();
+        begun.reportTo(terminal);
+        try (InteractiveScreen screen = terminal;
+                Program program = begun;
+                Workbook workbook =
+                        new Workbook(program, book, screen, Optional.of(Journal.at(places.journal())), SEEDS, () -> {
+                            sweep(program, screen);
+                            return program.clusters();
+                        });
+                PromptConversation conversation = new PromptConversation(workbook)) {
+            playground.ifPresent(workbook::startPlayground);
+            workbook.host().keepSpareCluster();
+            inBackground(workbook.classroom()::resume);
+            if (playground.isPresent()) {
+                return InteractivePrompt.run(conversation, screen, places.typed(), SHOW_PLAYGROUND);
+            }
+            // Before the page is shown: the first answer waits for it, and another core may be idle.
+            inBackground(() -> makeReady(program, workbook, screen));
+            screen.show(workbook.navigator().resume());
+            return InteractivePrompt.run(conversation, screen, places.typed());
+        }
+    }
+
+    private static int script(Program begun, Book book, Optional<ClusterSpec> playground) {
+        PlainScreen screen = PlainScreen.ofStandardStreams();
+        try (Program program = begun;
+                Workbook workbook = Workbook.inMemory(program, book, screen, SEEDS);
+                PromptConversation conversation = new PromptConversation(workbook)) {
+            playground.ifPresent(workbook::startPlayground);
+            program.sweep(screen);
+
+            if (playground.isEmpty()) {
+                workbook.navigator().open(book.syllabus().first());
+            } else if (conversation.submit(SHOW_PLAYGROUND) == Turn.FAILED) {
+                return Main.TROUBLE;
+            }
+            return ScriptedRun.run(
+                    conversation, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        }
+    }
+
+    private static void inBackground(Runnable work) {
+        Thread thread = new Thread(work, "quorumbook-warming");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Tells what it removes above the line that is being typed; the first lab or the first moment to spare begins it. */
+    private static void sweep(Program program, Screen screen) {
+        List<String> removed = program.sweep();
+        if (!removed.isEmpty()) {
+            Page.Writing page = Page.writing();
+            removed.forEach(sentence -> page.line(Span.faint(sentence)));
+            screen.happened(page.done());
+        }
+    }
+
+    /** What the first lines would otherwise wait for, the soonest first: the learner's Java, a runtime, archives. */
+    private static void makeReady(Program program, Workbook workbook, Screen screen) {
+        try {
+            workbook.host().interpreters().warmUp();
+            Backends.Chosen chosen = program.chosen();
+            screen.happened(Page.of(Span.faint(
+                    Message.of("Servers run as {0}.", chosen.backend().name()))));
+            sweep(program, screen);
+            if (Boolean.getBoolean(Training.TRAINEE)) {
+                // For its classes: the trainee itself starts no containers.
+                Backends.choose(RuntimeChoice.AUTO);
+            } else {
+                chosen.backend().warmUp(program.run());
+            }
+        } catch (ClusterException e) {
+            screen.happened(Page.of(Span.bad(String.valueOf(e.getMessage()))));
+        }
+    }
+}

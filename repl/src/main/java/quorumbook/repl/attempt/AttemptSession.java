@@ -1,0 +1,244 @@
+package quorumbook.repl.attempt;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.observe.ClusterWatch;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Settling;
+import quorumbook.repl.course.PracticeCluster;
+import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.page.Screen;
+
+/**
+ * One attempt at a lab: its values, its cluster, what was typed, and the last report. The prompt, the playground and the
+ * grader all work on a session. To start again, they create another.
+ *
+ * <p>One thread at a time runs input. The status line and the live page may call the getters that do not wait.
+ */
+public final class AttemptSession {
+    private final SessionHost host;
+    private final Optional<Lab> lab;
+    private final long seed;
+    private final Given given;
+    private final SessionListener listener;
+    private final Chronicle chronicle = new Chronicle();
+    private final TypedLines typed = new TypedLines();
+    private volatile boolean started;
+    private volatile Optional<Report> latestReport = Optional.empty();
+    private volatile Optional<String> infrastructureFailure = Optional.empty();
+    private Instant lastInputEnd = Instant.MIN;
+
+    /** @param lab empty for a session that only runs Java, without servers */
+    public AttemptSession(SessionHost host, Optional<Lab> lab, long seed, SessionListener listener) {
+        this.host = host;
+        this.lab = lab;
+        this.seed = seed;
+        this.given = lab.map(each -> each.given(seed)).orElse(new Given(0, Map.of()));
+        this.listener = listener;
+    }
+
+    /** Ends the host's current session and prepares the cluster in the background. The first use does this too. */
+    public void start() {
+        if (!started) {
+            listener.beforeStart();
+            chronicle.begin();
+            host.activate(this, lab, seed);
+            started = true;
+        }
+    }
+
+    public boolean isStarted() {
+        return started;
+    }
+
+    public Screen screen() {
+        return host.screen();
+    }
+
+    public Interpreters interpreters() {
+        return host.interpreters();
+    }
+
+    public Given given() {
+        return given;
+    }
+
+    public boolean hasLab() {
+        return lab.isPresent();
+    }
+
+    /** @throws ClusterException if there is none; the message is for the learner */
+    public Lab lab() {
+        return lab.orElseThrow(() -> new ClusterException(
+                "This lesson has no exercise and no servers. Type /next to continue, or /lessons to choose a lesson."));
+    }
+
+    /** Whether there is something to check. A session may have servers without that. */
+    public boolean hasExercise() {
+        return hasLab() && !(lab() instanceof PracticeCluster);
+    }
+
+    /** Like {@link #lab}, but also refuses a session that only has servers. */
+    public Lab exercise() {
+        if (lab() instanceof PracticeCluster) {
+            throw new ClusterException(
+                    "This lesson has no exercise. Type /next to continue, or /lessons to choose a lesson.");
+        }
+        return lab();
+    }
+
+    /** Waits for the cluster. The interpreters connect at their first use, since a ZooKeeper session takes a zxid. */
+    public Attempt attempt() throws InterruptedException {
+        lab();
+        start();
+        Attempt ready = host.preparation(this)
+                .orElseThrow(() -> new ClusterException("This attempt has ended."))
+                .ready(screen());
+        interpreters().connect(ready);
+        listener.beforeUse();
+        return ready;
+    }
+
+    /** Empty until the cluster is ready, and after the session has ended. */
+    public Optional<Attempt> attemptNow() {
+        return host.preparation(this).flatMap(ClusterPreparation::now);
+    }
+
+    /** The current phase of the cluster's preparation, if it is being prepared. */
+    public Optional<String> preparing() {
+        return host.preparation(this).flatMap(ClusterPreparation::phase);
+    }
+
+    /** The state of the servers, at most half a second old. */
+    public Optional<Observation> observation() {
+        return host.preparation(this).flatMap(any -> host.watch()).map(ClusterWatch::latest);
+    }
+
+    /** Polls the servers more often, until the result is run. */
+    public Runnable pollFaster() {
+        return host.watch().map(ClusterWatch::hurry).orElse(() -> {});
+    }
+
+    void observed(Observation observation) {
+        chronicle.saw(observation);
+    }
+
+    /** For completion. It includes znodes as soon as the cluster is ready. */
+    public Vocabulary vocabulary() {
+        attemptNow().ifPresent(interpreters()::connect);
+        return interpreters().vocabulary();
+    }
+
+    /** Waits for the cluster, if there is one, so that Java can run at once. */
+    public void awaitReady() throws InterruptedException {
+        if (hasLab()) {
+            attempt();
+        } else {
+            start();
+            listener.beforeUse();
+        }
+    }
+
+    public Evaluation java(String source) throws InterruptedException {
+        awaitReady();
+        Evaluation evaluation = interpreters().java(source);
+        listener.javaEvaluated(source);
+        return evaluation;
+    }
+
+    /** Locks in a prediction. Returns false if the answer has a form that cannot be judged. */
+    public boolean predict(String question, String answer) throws Exception {
+        Attempt attempt = attempt();
+        screen().busy("looking at the servers");
+        if (!attempt.predict(question, answer)) {
+            return false;
+        }
+        attempt.lockedIn(question).ifPresent(locked -> listener.predicted(question, locked));
+        return true;
+    }
+
+    /** Runs the exercise's trial on the cluster as it is now, and judges the history. */
+    public Report check() throws InterruptedException {
+        exercise();
+        Attempt attempt = attempt();
+        noteZooKeeperSessions();
+        screen().busy("checking");
+        attempt.bench().tell(phase -> screen().busy(Message.of("checking: {0}", phase)));
+        CheckListener around = host.checkListener();
+        try {
+            around.beforeCheck();
+            Report report = attempt.check();
+            latestReport = Optional.of(report);
+            listener.checked(report);
+            host.afterCheck();
+            return report;
+        } finally {
+            around.afterCheck();
+            screen().idle();
+        }
+    }
+
+    public Optional<Report> latestReport() {
+        return latestReport;
+    }
+
+    /** The history, with typed lines, role changes and votes added, in no order. It is never judged. */
+    public History historyForDisplay() throws InterruptedException {
+        Attempt attempt = attempt();
+        noteZooKeeperSessions();
+        return chronicle.with(attempt, latestReport.map(Report::history));
+    }
+
+    /** Adds an input to those that a saved submission repeats. */
+    public void recordInput(String input) {
+        start();
+        typed.add(new Typed(input.strip(), isAtRest()));
+        chronicle.typed(input.strip());
+        listener.inputRecorded();
+    }
+
+    public TypedLines typed() {
+        return typed;
+    }
+
+    /** Call it after every input, however that ended. */
+    public void inputEnded() {
+        screen().idle();
+        noteZooKeeperSessions();
+        lastInputEnd = Instant.now();
+        listener.inputEnded();
+    }
+
+    /** Whether a person at the prompt has seen the servers settle since the last input. */
+    public boolean isAtRest() {
+        return screen().isAttended()
+                && observation()
+                        .filter(seen -> seen.at().isAfter(lastInputEnd))
+                        .filter(seen -> Settling.isOver(lab().cluster(), seen) && Settling.haveCaughtUp(seen, seen))
+                        .isPresent();
+    }
+
+    /** Checks must know which ZooKeeper sessions are the learner's. */
+    private void noteZooKeeperSessions() {
+        attemptNow()
+                .ifPresent(attempt -> interpreters().sessions().forEach(id -> id.ifPresent(attempt::learnerSession)));
+    }
+
+    /** An input failed through no fault of the learner. */
+    public void infrastructureFailed(String message) {
+        infrastructureFailure = infrastructureFailure.or(() -> Optional.of(message));
+    }
+
+    /** The first such failure, or a JVM that did not start. If there is one, a grader must not count the report. */
+    public Optional<String> infrastructureFailure() {
+        return infrastructureFailure.or(interpreters()::trouble);
+    }
+}

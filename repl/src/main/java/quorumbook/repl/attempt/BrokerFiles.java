@@ -1,0 +1,51 @@
+package quorumbook.repl.attempt;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.repl.file.WholeFile;
+
+/**
+ * Lets {@code kafka-dump-log} read a broker's files as {@code kafka1/TOPIC-0/FILE}. A broker's data folder may be inside a
+ * container, so the tool gets a copy.
+ */
+final class BrokerFiles {
+    private static final Pattern NAME =
+            Pattern.compile("(?<=[\\s,=])kafka(\\d)/(\\w[\\w.-]*-\\d+)(?:/(\\w[\\w.-]*))?/?(?=[\\s,]|$)");
+    private static final String FIRST_SEGMENT = "00000000000000000000.log";
+
+    private BrokerFiles() {}
+
+    static boolean areNamedIn(String command) {
+        return command.contains("kafka-dump-log") && NAME.matcher(command).find();
+    }
+
+    /** The command with the paths of copies below that folder. A partition without a file name means its first segment. */
+    static String copied(String command, Cluster cluster, Path folder) {
+        return NAME.matcher(command)
+                .replaceAll(name -> Matcher.quoteReplacement("'" + copy(name, cluster, folder) + "'"));
+    }
+
+    private static Path copy(MatchResult name, Cluster cluster, Path folder) {
+        NodeId broker = cluster.spec()
+                .node(NodeId.kafka(Integer.parseInt(name.group(1))))
+                .id();
+        String file = name.group(2) + "/" + (name.group(3) == null ? FIRST_SEGMENT : name.group(3));
+        byte[] bytes = cluster.dataFile(broker, file)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "%s has no file %s. kafka-topics --describe shows which brokers have the partition."
+                                .formatted(broker, file)));
+        try {
+            return WholeFile.write(
+                    Files.createDirectories(folder).resolve(broker.toString()).resolve(file), bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

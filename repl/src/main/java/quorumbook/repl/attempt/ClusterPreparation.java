@@ -1,0 +1,128 @@
+package quorumbook.repl.attempt;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.repl.page.Screen;
+
+/** Makes the cluster of an attempt ready in the background, while the learner reads. */
+final class ClusterPreparation {
+    private static final Duration BETWEEN_PHASES = Duration.ofMillis(100);
+
+    private final CompletableFuture<Attempt> attempt = new CompletableFuture<>();
+    private volatile String phase = "starting";
+    private volatile Optional<Runnable> skip = Optional.empty();
+    private volatile boolean abandoned;
+    private Optional<Future<?>> preparation = Optional.empty();
+
+    /** Says how an attempt begins: on a cluster that was cleaned, or on a new one. */
+    @FunctionalInterface
+    interface Source {
+        Attempt begin(Lab lab, long seed, Progress progress) throws Exception;
+    }
+
+    /** Begins at once, on {@code thread}. */
+    static ClusterPreparation begin(Lab lab, long seed, Source source, ExecutorService thread) {
+        ClusterPreparation work = new ClusterPreparation();
+        CompletableFuture<Attempt> attempt = work.attempt;
+        work.preparation = Optional.of(thread.submit(() -> {
+            try {
+                attempt.complete(source.begin(lab, seed, work.new Phases()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                attempt.completeExceptionally(e);
+            } catch (Throwable e) {
+                // Also an error: somebody waits for the end of this.
+                attempt.completeExceptionally(e);
+            }
+        }));
+        return work;
+    }
+
+    private final class Phases implements Progress {
+        @Override
+        public void phase(String words) {
+            skip = Optional.empty();
+            phase = words;
+        }
+
+        @Override
+        public void skippable(String words, Runnable action) {
+            skip = Optional.of(action);
+            phase = words;
+        }
+    }
+
+    /** What the preparation is doing now, in words; empty once it is over. */
+    Optional<String> phase() {
+        return attempt.isDone() ? Optional.empty() : Optional.of(phase);
+    }
+
+    /** Whether the preparation has ended without a cluster. */
+    boolean failed() {
+        return attempt.isCompletedExceptionally();
+    }
+
+    /** The attempt, if it is ready now. */
+    Optional<Attempt> now() {
+        return attempt.isDone() && !failed() ? Optional.of(attempt.join()) : Optional.empty();
+    }
+
+    /**
+     * The attempt, waited for with its phases on the screen.
+     *
+     * @throws ClusterException if it could not be made ready
+     */
+    Attempt ready(Screen screen) throws InterruptedException {
+        try {
+            while (true) {
+                try {
+                    return attempt.get(BETWEEN_PHASES.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    screen.busy(skip.isPresent() && screen.isAttended() ? phase + "; Ctrl-C skips" : phase);
+                }
+            }
+        } catch (InterruptedException e) {
+            if (screen.isAttended()) {
+                skip.ifPresent(Runnable::run);
+            }
+            throw e;
+        } catch (ExecutionException e) {
+            throw new ClusterException(sentence(Cause.of(e)), Cause.of(e));
+        } finally {
+            screen.idle();
+        }
+    }
+
+    /** Stops a preparation that nobody waits for any more. */
+    void abandon() {
+        abandoned = true;
+        preparation.ifPresent(each -> each.cancel(true));
+    }
+
+    /** Tells {@code listener}, in a sentence, if the preparation fails and was not abandoned. */
+    void onFailure(Consumer<String> listener) {
+        CompletableFuture<Attempt> unused = attempt.whenComplete((ready, failure) -> {
+            if (failure != null && !abandoned) {
+                listener.accept(sentence(failure));
+            }
+        });
+    }
+
+    private static String sentence(Throwable failure) {
+        String why =
+                failure instanceof ClusterException ? String.valueOf(failure.getMessage()) : String.valueOf(failure);
+        return why + " /retry tries again.";
+    }
+}

@@ -1,0 +1,386 @@
+package quorumbook.repl.attempt;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.repl.engine.Completeness;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.engine.LearnerJava;
+import quorumbook.repl.engine.LearnerPrograms;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.Result;
+import quorumbook.repl.engine.Variable;
+import quorumbook.repl.engine.WarmPool;
+import quorumbook.repl.engine.jvm.ProcessGround;
+import quorumbook.repl.engine.tools.KafkaTools;
+import quorumbook.repl.engine.tools.Pipes;
+import quorumbook.repl.engine.tools.ToolFiles;
+import quorumbook.repl.engine.tools.ZkTool;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellCommand;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.runtime.ClassPaths;
+import quorumbook.repl.runtime.LearnerArchive;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.Sandbox;
+import quorumbook.repl.runtime.Station;
+import quorumbook.repl.runtime.ToolsArchive;
+
+/** The three interpreters, connected to the cluster of the attempt: Java, ZooKeeper's shell, Kafka's tools. */
+public final class Interpreters implements AutoCloseable {
+    private static final AtomicInteger COPY_FOLDERS = new AtomicInteger();
+
+    private final Screen screen;
+    private final Supplier<LearnerJava> opening;
+    private final WarmPool pool;
+    private final LearnerPrograms programs;
+    private final Tools tools;
+    private final ZkTool zk;
+    private final KafkaTools kafka;
+    private final Supplier<Optional<String>> unstarted;
+    private final Optional<Sandbox> sandbox;
+    private Optional<LearnerJava> java = Optional.empty();
+    private Optional<Attempt> connected = Optional.empty();
+    private volatile Running running = Running.NONE;
+
+    /** The interpreter that is running an input. */
+    private enum Running {
+        NONE,
+        JAVA,
+        ZK,
+        KAFKA
+    }
+
+    /**
+     * @param pipes the output of both tools
+     * @param copies where brokers' files are copied to for a tool; empty if the tools cannot read this machine's files
+     */
+    private record Tools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copies) {}
+
+    /** @param unstarted why one of the JVMs did not start, if one did not */
+    private Interpreters(
+            Screen screen,
+            WarmPool pool,
+            Supplier<LearnerJava> opening,
+            Supplier<Optional<String>> unstarted,
+            Tools tools,
+            Optional<Sandbox> sandbox) {
+        this.sandbox = sandbox;
+        this.screen = screen;
+        this.pool = pool;
+        this.opening = opening;
+        this.unstarted = unstarted;
+        this.programs = new LearnerPrograms(pool, this::openJava);
+        this.tools = tools;
+        this.zk = tools.zk();
+        this.kafka = tools.kafka();
+    }
+
+    /** Each interpreter starts when it is first used. */
+    public static Interpreters of(Program program, Screen screen) {
+        return of(program, program.mainStation(), screen);
+    }
+
+    /** The same, with the JVMs of that station. */
+    public static Interpreters of(Program program, Station station, Screen screen) {
+
+        ScreenOutput output = new ScreenOutput(screen);
+        ProcessGround ground = new ProcessGround();
+        Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
+        KafkaTools kafka = KafkaTools.open(
+                () -> ClassPaths.kafkaTools(program.places().home()),
+                ToolsArchive.ofThisStart(),
+                station.warmTools(),
+                pipes);
+        Path copies = program.run().folder().resolve("copies-" + COPY_FOLDERS.incrementAndGet());
+        return new Interpreters(
+                screen,
+                station.warmPool(),
+                () -> LearnerJava.open(LearnerArchive.settings().on(ground), output),
+                ground::trouble,
+                new Tools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies)),
+                Optional.empty());
+    }
+
+    /**
+     * As above, for a stranger's submission: what it defines is compiled in one JVM and run in cells, and so are Kafka's
+     * tools; its {@code zk} commands speak to the exercise's servers alone; commands that read or write files of this
+     * machine are refused. Starts nothing yet.
+     *
+     * @throws quorumbook.labs.cluster.ClusterException if there are no cells here
+     */
+    public static Interpreters sandboxed(Program program, Screen screen) {
+        Sandbox sandbox = program.sandbox();
+        Output output = sandbox.capped(new ScreenOutput(screen));
+        Pipes pipes = new Pipes(output, new ToolFiles.InMemory());
+        KafkaTools kafka =
+                KafkaTools.open(() -> ClassPaths.kafkaTools(program.places().home()), sandbox.ground(), pipes);
+        return new Interpreters(
+                screen,
+                WarmPool.of(sandbox.settings()),
+                () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
+                sandbox.ground()::trouble,
+                new Tools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty()),
+                Optional.of(sandbox));
+    }
+
+    /** That a JVM did not start, a sentence: so the submission cannot be judged by what came of it. */
+    Optional<String> trouble() {
+        return unstarted.get().map(words -> "A JVM for the submission " + words);
+    }
+
+    /** What this submission has run into so far, such as {@code limit: memory}, each with what happened. */
+    public List<String> limits() {
+        return sandbox.map(Sandbox::limits).orElse(List.of());
+    }
+
+    /** Whether a stranger sent so much that the servers are not as good as new, however clean they look. */
+    public boolean haveFilledServers() {
+        return sandbox.filter(each -> each.ground().hasFilledServers()).isPresent();
+    }
+
+    /** Whether the Java interpreter has been opened. */
+    public boolean haveJava() {
+        return java.isPresent();
+    }
+
+    /** How long the learner's JVM was waited for so far. */
+    public Duration waitedForJava() {
+        return java.map(LearnerJava::waited).orElse(Duration.ZERO);
+    }
+
+    /** The processor time that the learner's JVMs which run now have used so far, as far as this machine tells. */
+    public Duration cpu() {
+        return programs.cpuOfCopies().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
+    }
+
+    /** Has JVMs forked for so many copies of the learner's program, in the background; they are kept until it wants less. */
+    void expect(int copies) {
+        Thread forking = new Thread(() -> pool.expect(copies), "quorumbook-forking");
+        forking.setDaemon(true);
+        forking.start();
+    }
+
+    /** Whether that has been done for so many. */
+    public boolean hasForked(int copies) {
+        return pool.has(copies);
+    }
+
+    /** Connects all three to the attempt's cluster, each when it is first used; lends it what runs programs. */
+    synchronized void connect(Attempt attempt) {
+        if (connected.filter(attempt::equals).isPresent()) {
+            return;
+        }
+        String servers = attempt.cluster().connectString();
+        String brokers = attempt.cluster().bootstrapServers();
+        // Before any JVM runs: what it has is settled when it starts.
+        sandbox.ifPresent(each -> each.connect(attempt));
+        connected = Optional.of(attempt);
+        attempt.bench()
+                .lend(programs.of(
+                        attempt.given().values(),
+                        Reach.brokers(attempt.cluster()),
+                        attempt.bench().clock()));
+        java.ifPresent(open -> open.connect(connected.map(Reach::of).orElse(Connections.none())));
+        zk.connect(servers);
+        kafka.connect(brokers);
+    }
+
+    private synchronized LearnerJava openJava() {
+        if (java.isEmpty()) {
+            java = Optional.of(opening.get());
+            java.get().connect(connected.map(Reach::of).orElse(Connections.none()));
+        }
+        return java.get();
+    }
+
+    /** Starts what the first snippet would have to wait for; for a thread that has time. */
+    public void warmUp() {
+        openJava().warmUp();
+    }
+
+    /** Lets go of the cluster: sessions end, definitions are forgotten. */
+    synchronized void disconnect() {
+        if (connected.isPresent()) {
+            connected = Optional.empty();
+            programs.endAll();
+            zk.disconnect();
+            java.ifPresent(open -> {
+                open.connect(Connections.none());
+                open.restart();
+            });
+        }
+    }
+
+    public boolean isUnfinished(String source) {
+        return openJava().completeness(source) == Completeness.INCOMPLETE;
+    }
+
+    /** Runs Java and shows its results. */
+    public Evaluation java(String source) {
+        Evaluation evaluation = define(source);
+        Page.Writing page = Page.writing();
+        evaluation.results().forEach(result -> show(page, result));
+        sandbox.ifPresent(each -> each.judge(evaluation));
+        screen.show(page.done());
+        return evaluation;
+    }
+
+    /** Runs Java without showing its results. */
+    public Evaluation define(String source) {
+        running = Running.JAVA;
+        try {
+            return openJava().evaluate(source);
+        } finally {
+            running = Running.NONE;
+        }
+    }
+
+    /** As jshell shows it; a sentence of ours is wrapped, a program's lines are not. */
+    private static void show(Page.Writing page, Result result) {
+        if (result instanceof Result.Ended) {
+            result.shown().forEach(sentence -> page.indented(3, Span.bad(sentence)));
+        } else if (!result.shown().isEmpty()) {
+            page.verbatim(result.succeeded() ? Tone.PLAIN : Tone.BAD, String.join("\n", result.shown()));
+        }
+    }
+
+    /**
+     * Runs {@code zk …}; tells whether it succeeded.
+     *
+     * @throws Trouble if it did not since no server answered, though all run
+     */
+    public boolean zk(Pipeline line) throws InterruptedException {
+        running = Running.ZK;
+        try {
+            int status = tools.pipes().run(line, () -> zk.run(line.command().replaceFirst("^zk\\s+", "")), () -> {});
+            if (status == ZkTool.UNANSWERED
+                    && connected
+                            .map(Attempt::cluster)
+                            .filter(Trouble::isSilenceOf)
+                            .isPresent()) {
+                throw new Trouble("All servers run, and yet none has answered. That is not your fault; try it again.");
+            }
+            return status == 0;
+        } finally {
+            running = Running.NONE;
+        }
+    }
+
+    /** A command that the prompt runs itself, and that returns its output. */
+    @FunctionalInterface
+    public interface BuiltIn {
+        List<String> run() throws InterruptedException;
+    }
+
+    /** Runs the command, and sends its output through the line's filters as a tool's output is sent. */
+    public void print(Pipeline line, BuiltIn command) throws InterruptedException {
+        Pipes.Tool printing = () -> {
+            command.run().forEach(each -> tools.pipes().out(each + "\n"));
+            return 0;
+        };
+        tools.pipes().run(line, printing, () -> {});
+    }
+
+    /** The lines that the command line gives its tool, from a file or from itself. */
+    public Optional<List<String>> input(Pipeline line) {
+        return tools.pipes().input(line);
+    }
+
+    /**
+     * Runs {@code kafka-… …}; tells whether it succeeded.
+     *
+     * @param input empty if the learner is to type it
+     */
+    public boolean kafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
+        ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
+        running = Running.KAFKA;
+        try {
+            return tools.pipes().run(line, () -> kafka.run(command), kafka::outputIsEnough) == 0;
+        } finally {
+            running = Running.NONE;
+        }
+    }
+
+    private String withBrokerFiles(String command) {
+        if (!BrokerFiles.areNamedIn(command)) {
+            return command;
+        }
+        Path copies = tools.copies()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("A submission in the sandbox cannot read a broker's files."));
+        return BrokerFiles.copied(command, connected.orElseThrow().cluster(), copies);
+    }
+
+    /** The lines that somebody typed to Kafka's last tool while it ran; given only once. */
+    public List<String> typedToTool() {
+        return kafka.takeTyped();
+    }
+
+    /** Stops what is running; tells whether there was anything that stops in its own way. */
+    public boolean interrupt() {
+        switch (running) {
+            case JAVA:
+                return java.map(LearnerJava::interrupt).orElse(false);
+            case KAFKA:
+                return kafka.interrupt();
+            default:
+                return false;
+        }
+    }
+
+    /** The ids of the ZooKeeper sessions that the learner has open. */
+    public List<OptionalLong> sessions() {
+        return List.of(zk.session(), java.map(LearnerJava::zooKeeperSession).orElse(OptionalLong.empty()));
+    }
+
+    public List<Variable> variables() {
+        return java.map(LearnerJava::variables).orElse(List.of());
+    }
+
+    public List<String> snippets() {
+        return java.map(LearnerJava::snippets).orElse(List.of());
+    }
+
+    /** The Java that holds from one attempt to the next. */
+    public List<String> definitions() {
+        return java.map(LearnerJava::definitions).orElse(List.of());
+    }
+
+    /** Those of them that this Java uses, or that a trial of this attempt has called. */
+    public List<String> definitionsUsedBy(String source) {
+        return java.map(open -> open.definitionsUsedBy(source)).orElse(List.of());
+    }
+
+    public void restartJava() {
+        java.ifPresent(LearnerJava::restart);
+    }
+
+    /** What can be typed next in each. */
+    public Vocabulary vocabulary() {
+        return new Vocabulary(this::openJava, zk, kafka);
+    }
+
+    @Override
+    public void close() {
+        programs.close();
+        zk.close();
+        kafka.close();
+        java.ifPresent(LearnerJava::close);
+        if (sandbox.isPresent()) {
+            // Its JVMs hold this stranger's limits; those of a user are handed on.
+            pool.close();
+            sandbox.get().ground().close();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package quorumbook.repl.attempt;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+
+/**
+ * What is new in a stream of observations: a change counts once two observations in a row agree on it. A server that starts
+ * is no news before it answers, unless that takes unusually long.
+ */
+final class News {
+    private static final Duration LONGEST_START = Duration.ofSeconds(15);
+
+    private final Map<NodeId, Instant> lastDown = new HashMap<>();
+    private Observation told;
+    private Observation latest;
+
+    News(Observation beginning) {
+        told = beginning;
+        latest = beginning;
+        rememberWhoIsDown();
+    }
+
+    /** What this observation confirms, a sentence each. */
+    List<String> in(Observation now) {
+        boolean confirmed = roles(now).equals(roles(latest));
+        latest = now;
+        rememberWhoIsDown();
+        if (!confirmed) {
+            return List.of();
+        }
+        Observation worthTelling = new Observation(
+                now.at(), now.servers().stream().map(this::unlessStarting).toList());
+        List<String> changes = worthTelling.changesSince(told);
+        told = worthTelling;
+        return changes;
+    }
+
+    private void rememberWhoIsDown() {
+        latest.servers().stream()
+                .filter(sight -> sight.role() == Role.DOWN)
+                .forEach(sight -> lastDown.put(sight.node(), latest.at()));
+    }
+
+    /** That server, or what was told of it before if it only starts. */
+    private ServerSight unlessStarting(ServerSight sight) {
+        boolean starting = sight.role() == Role.SILENT
+                && Optional.ofNullable(lastDown.get(sight.node()))
+                        .filter(down -> latest.at().isBefore(down.plus(LONGEST_START)))
+                        .isPresent();
+        return starting || looksForNobody(sight) ? told.of(sight.node()).orElse(sight) : sight;
+    }
+
+    /** A server that is alone says for a moment that it does not serve yet, as one that looks for a leader does. */
+    private boolean looksForNobody(ServerSight sight) {
+        return sight.role() == Role.LOOKING
+                && latest.servers().stream()
+                                .filter(each -> each.node().kind() == NodeId.Kind.ZK)
+                                .count()
+                        == 1;
+    }
+
+    private static List<Role> roles(Observation observation) {
+        return observation.servers().stream().map(ServerSight::role).toList();
+    }
+}

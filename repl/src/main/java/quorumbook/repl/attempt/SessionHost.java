@@ -1,0 +1,156 @@
+package quorumbook.repl.attempt;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
+import quorumbook.labs.observe.ClusterWatch;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.runtime.Clusters;
+
+/** Owns what outlives a session: the interpreters, and the access to a cluster. One session at a time uses them. */
+public final class SessionHost implements AutoCloseable {
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(20);
+
+    private final Supplier<Clusters> clusterSource;
+    private final Interpreters interpreters;
+    private final Screen screen;
+    private final ExecutorService preparing = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "quorumbook-preparing");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private volatile Optional<Active> active = Optional.empty();
+    private volatile Optional<Clusters> clusters = Optional.empty();
+    private volatile CheckListener checkListener = CheckListener.NONE;
+    private volatile boolean keepsSpare;
+
+    // Only the preparing thread uses it.
+    private Optional<ClusterWatch> subscribed = Optional.empty();
+
+    // The cluster may outlive this host, and its watch would keep the host in memory.
+    private volatile Runnable unsubscribe = () -> {};
+
+    private record Active(AttemptSession session, Optional<ClusterPreparation> preparation) {}
+
+    /** @param clusterSource is called on a background thread, when a session needs servers */
+    public SessionHost(Supplier<Clusters> clusterSource, Interpreters interpreters, Screen screen) {
+        this.clusterSource = clusterSource;
+        this.interpreters = interpreters;
+        this.screen = screen;
+    }
+
+    /** Ends the current session, and starts one without a listener. */
+    public AttemptSession start(Lab lab, long seed) {
+        AttemptSession session = new AttemptSession(this, Optional.of(lab), seed, SessionListener.NONE);
+        session.start();
+        return session;
+    }
+
+    public Interpreters interpreters() {
+        return interpreters;
+    }
+
+    public Screen screen() {
+        return screen;
+    }
+
+    /** Replaces the listener that is called around the checks of all sessions. */
+    public void onCheck(CheckListener listener) {
+        checkListener = listener;
+    }
+
+    CheckListener checkListener() {
+        return checkListener;
+    }
+
+    /** From now on, starts a second cluster after a check that leaves the first unusable for another attempt. */
+    public void keepSpareCluster() {
+        keepsSpare = true;
+    }
+
+    void afterCheck() {
+        if (keepsSpare) {
+            clusters.ifPresent(Clusters::spareIfScarred);
+        }
+    }
+
+    /** Ends the current session, and prepares this one's cluster in the background. */
+    void activate(AttemptSession session, Optional<Lab> lab, long seed) {
+        boolean lastFailed = active.flatMap(Active::preparation)
+                .filter(ClusterPreparation::failed)
+                .isPresent();
+        interpreters.disconnect();
+        deactivate();
+        Optional<ClusterPreparation> preparation =
+                lab.map(each -> ClusterPreparation.begin(each, seed, source(session, lastFailed), preparing));
+        preparation.ifPresent(each -> each.onFailure(message -> screen.happened(Page.of(Span.bad(message)))));
+        active = Optional.of(new Active(session, preparation));
+    }
+
+    private void deactivate() {
+        active.flatMap(Active::preparation).ifPresent(ClusterPreparation::abandon);
+        active = Optional.empty();
+    }
+
+    /** Empty unless this is the current session, so that no other can reach the cluster. */
+    Optional<ClusterPreparation> preparation(AttemptSession session) {
+        return active.filter(each -> each.session().equals(session)).flatMap(Active::preparation);
+    }
+
+    Optional<ClusterWatch> watch() {
+        return clusters.flatMap(Clusters::live).map(Clusters.Live::watch);
+    }
+
+    private ClusterPreparation.Source source(AttemptSession session, boolean onNewServers) {
+        return (lab, seed, progress) -> {
+            Clusters own = clusterSource.get();
+            clusters = Optional.of(own);
+            Attempt attempt = onNewServers ? own.beginFresh(lab, seed, progress) : own.begin(lab, seed, progress);
+            interpreters.expect(lab.programs());
+            Optional<ClusterWatch> watch = watch();
+            if (!watch.equals(subscribed)) {
+                subscribed = watch;
+                watch.ifPresent(this::reportChanges);
+            }
+            watch.map(ClusterWatch::latest).ifPresent(session::observed);
+            return attempt;
+        };
+    }
+
+    private void reportChanges(ClusterWatch watch) {
+        News news = new News(watch.latest());
+        unsubscribe.run();
+        unsubscribe = watch.subscribe(now -> {
+            List<String> changes = news.in(now);
+            if (!changes.isEmpty()) {
+                active.ifPresent(each -> each.session().observed(now));
+            }
+            changes.forEach(change -> screen.happened(Page.of(Span.warning(change))));
+        });
+    }
+
+    /** Cancels a preparation, then ends the interpreters. A cluster that is ready stays for its next user. */
+    @Override
+    public void close() {
+        preparing.shutdownNow();
+        deactivate();
+        try {
+            if (!preparing.awaitTermination(CANCEL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                screen.show(Page.of(Span.warning("The start of a cluster could not be cancelled in time.")));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            unsubscribe.run();
+            interpreters.close();
+        }
+    }
+}

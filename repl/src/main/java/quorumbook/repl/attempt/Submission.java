@@ -1,0 +1,118 @@
+package quorumbook.repl.attempt;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.Lab;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
+
+/** A submission is what one types; names and values of this attempt are written by their names, so that it fits others. */
+public final class Submission {
+    /** A shorter value may mean something else. */
+    private static final int SHORTEST = 4;
+
+    private static final String DRAW = ", answered for draw ";
+    private static final Pattern HEADER = Pattern.compile("// (\\S+)" + DRAW + "(\\d{1,10})(\\R(?s:.*))?");
+
+    private Submission() {}
+
+    /** The first line of a submission, which {@link #draw} reads. */
+    public static String header(LessonId exercise, AttemptSession session) {
+        boolean isForOneDraw = session.hasLab() && session.lab().isForOneDraw();
+        return "// " + exercise + (isForOneDraw ? DRAW + session.given().seed() : "") + "\n";
+    }
+
+    /**
+     * The seed of the attempt in which a submission's questions were answered, if it says so. "9" is right or wrong for the
+     * values that the learner saw, whatever other values would make of it. An exercise that asks nothing has no such seed:
+     * it may draw its faults from it, which nobody is to choose.
+     */
+    public static OptionalLong draw(Lab lab, String submission) {
+        Matcher header = HEADER.matcher(InputReader.withoutMark(submission));
+        boolean says = lab.isForOneDraw()
+                && header.matches()
+                && header.group(1).equals(lab.id().toString());
+        return says ? OptionalLong.of(Long.parseLong(header.group(2))) : OptionalLong.empty();
+    }
+
+    /** What one types in a shell to have the file judged as a teacher would. */
+    public static String check(LessonId exercise, Path file) {
+        String name = file.toString();
+        return "quorumbook check " + exercise + " " + (name.contains(" ") ? '"' + name + '"' : name);
+    }
+
+    /** Writes the file over what there was, and makes the folders it lies in. */
+    public static void write(Path file, String text) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder != null) {
+            Files.createDirectories(folder);
+        }
+        Files.writeString(file, text, StandardCharsets.UTF_8);
+    }
+
+    /** The reason for a person; the JDK's messages are mostly the name of the file alone. */
+    public static String why(IOException e) {
+        if (e instanceof AccessDeniedException) {
+            return "you may not write there";
+        }
+        return e instanceof FileAlreadyExistsException
+                ? e.getMessage() + " is a file, where a folder should be"
+                : String.valueOf(e.getMessage());
+    }
+
+    /**
+     * The inputs with each given value written by its name: {@code ${name}} in a {@code zk} or {@code kafka-} line, an
+     * expression in Java. What is typed of a command answers questions about this draw, and stays.
+     */
+    public static List<String> lines(List<String> typed, Map<String, String> given) {
+        Map<String, String> names = new LinkedHashMap<>();
+        given.entrySet().stream()
+                .filter(entry -> entry.getValue().length() >= SHORTEST)
+                .sorted(Comparator.comparing((Map.Entry<String, String> entry) ->
+                                entry.getValue().length())
+                        .reversed())
+                .forEach(entry -> names.putIfAbsent(entry.getValue(), entry.getKey()));
+        GivenInJava java = new GivenInJava(names);
+        return typed.stream()
+                .map(input -> switch (Language.of(input)) {
+                    case ZK, KAFKA -> general(input, names);
+                    case JAVA -> java.general(input);
+                    case COMMAND, ZK_SERVER, SHELL -> input;
+                })
+                .toList();
+    }
+
+    private static String general(String line, Map<String, String> names) {
+        String general = line;
+        for (Map.Entry<String, String> each : names.entrySet()) {
+            general = general.replace(each.getKey(), "${" + each.getValue() + "}");
+        }
+        return general;
+    }
+
+    /** A {@code zk} or {@code kafka-} line with each {@code $name} and {@code ${name}} replaced by the given value. */
+    public static String particular(String line, Map<String, String> given) {
+        String particular = line;
+        List<String> longestFirst = given.keySet().stream()
+                .sorted(Comparator.comparing(String::length).reversed())
+                .toList();
+        for (String name : longestFirst) {
+            particular = particular
+                    .replace("${" + name + "}", given.get(name))
+                    .replaceAll("\\$" + name + "(?![A-Za-z0-9_])", Matcher.quoteReplacement(given.get(name)));
+        }
+        return particular;
+    }
+}

@@ -1,0 +1,96 @@
+package quorumbook.repl.attempt.command;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Settling;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Waits until nothing is under way in the cluster: verbs return when a process runs, elections come after that. */
+final class AwaitCommand implements CommandHandler<AttemptSession> {
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
+
+    /** For what only the exercise knows of. Who does not come to rest by then keeps nobody waiting. */
+    private static final Duration REST = Duration.ofSeconds(20);
+
+    @Override
+    public Reply run(AttemptSession session, Words words) throws Exception {
+        Cluster cluster = session.attempt().cluster();
+        Instant begun = Instant.now();
+        Eventually.Sight<Observation> sight = settled(session, cluster.spec(), begun);
+        if (sight.satisfied()) {
+            boolean unused = Eventually.holds(
+                    REST, () -> session.lab().isAtRest(session.attempt().bench()));
+        }
+        return sight.satisfied()
+                ? Reply.done(Page.of(Span.plain(sentence(cluster.spec(), sight.value()))))
+                : Reply.refused(Message.of(
+                        "The servers have not settled after {0} s: {1}. /cluster shows all servers, and /logs NODE shows a server's log.",
+                        PATIENCE.toSeconds(),
+                        sight.last().map(AwaitCommand::roles).orElse("their state could not be read")));
+    }
+
+    private static Eventually.Sight<Observation> settled(AttemptSession session, ClusterSpec spec, Instant begun)
+            throws InterruptedException {
+        Runnable calm = session.pollFaster();
+        try {
+            Eventually.Sight<Observation> agreed = Eventually.look(
+                    PATIENCE, () -> seen(session), seen -> seen.at().isAfter(begun) && Settling.isOver(spec, seen));
+            // Others may write all the time: who has what the leader had then is up to date.
+            return agreed.satisfied()
+                    ? Eventually.look(
+                            PATIENCE,
+                            () -> seen(session),
+                            seen -> Settling.isOver(spec, seen) && Settling.haveCaughtUp(agreed.value(), seen))
+                    : agreed;
+        } finally {
+            calm.run();
+        }
+    }
+
+    private static Observation seen(AttemptSession session) {
+        Optional<Observation> seen = session.observation();
+        seen.map(AwaitCommand::roles).ifPresent(session.screen()::busy);
+        return seen.orElseThrow(() -> new IllegalStateException("nothing has been seen yet"));
+    }
+
+    private static String sentence(ClusterSpec spec, Observation seen) {
+        if (running(seen).isEmpty()) {
+            return "No server is running.";
+        }
+        boolean nobody = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
+        long zooKeepers = running(seen).stream()
+                .filter(server -> server.node().kind() == NodeId.Kind.ZK)
+                .count();
+        return nobody
+                ? Message.of(
+                        "{0}. There is no leader: {1} of {2} servers are not a majority.",
+                        roles(seen), zooKeepers, ZkServerNames.all(spec).size())
+                : roles(seen) + ".";
+    }
+
+    private static String roles(Observation seen) {
+        return running(seen).stream()
+                .map(server -> server.node() + " " + Sights.word(server.role()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<ServerSight> running(Observation seen) {
+        return seen.servers().stream()
+                .filter(server -> server.condition() == Condition.RUNNING)
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.function.Function;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.timeline.Moment;
+import quorumbook.repl.page.timeline.Timeline;
+
+/** Judges the cluster as it is now. */
+public final class CheckCommand implements CommandHandler<AttemptSession> {
+
+    @Override
+    public Reply run(AttemptSession session, Words words) throws Exception {
+        boolean details = words.first().equals("details");
+        if (repeatsLastReport(session, words)) {
+            Report latest = session.latestReport().orElseThrow();
+            return Reply.done(Verdicts.page(latest, moments(session, latest)));
+        }
+        Report report = session.check();
+        Page page = details || !session.screen().isAttended()
+                ? Verdicts.page(report, moments(session, report))
+                : Verdicts.brief(report, moments(session, report));
+        page = Measurements.of(session.lab(), report).then(page);
+        return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page) : Reply.failed(page);
+    }
+
+    /** Whether these arguments show the last report again, instead of checking. */
+    public static boolean repeatsLastReport(AttemptSession session, Words words) {
+        return words.first().equals("details") && session.latestReport().isPresent();
+    }
+
+    /** The moments of the timeline in which a claim broke. The timeline is built only if a check points to one. */
+    private static Function<Report.Judged, List<Integer>> moments(AttemptSession session, Report report)
+            throws InterruptedException {
+        if (report.judged().stream().allMatch(each -> report.evidence(each).isEmpty())) {
+            return judged -> List.of();
+        }
+        Timeline timeline = Timelines.of(session);
+        return judged -> report.evidence(judged).stream()
+                .flatMap(event -> timeline.momentOf(event).stream())
+                .map(Moment::number)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

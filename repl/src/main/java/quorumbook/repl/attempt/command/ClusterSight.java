@@ -1,0 +1,136 @@
+package quorumbook.repl.attempt.command;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.BrokerMetadata;
+import quorumbook.labs.observe.CurrentEpochs;
+import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.PartitionLook;
+import quorumbook.labs.observe.PartitionSight;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.SessionSight;
+import quorumbook.labs.observe.Watches;
+
+/**
+ * All that {@code /cluster} shows, at one moment.
+ *
+ * @param epochs the epoch that stands on each ZooKeeper server's disk
+ * @param onChildren how many watches on children there are, of whichever sessions
+ * @param learners the sessions of the learner's
+ * @param ours the session of our own client, if it has one
+ * @param trouble why there is nothing of the topics, if so; a sentence
+ * @param nodes what each {@code node.id} of Kafka's is called here
+ */
+record ClusterSight(
+        Observation observation,
+        Map<NodeId, Endpoint> addresses,
+        Map<NodeId, String> epochs,
+        List<SessionSight> sessions,
+        long onChildren,
+        Set<Long> learners,
+        OptionalLong ours,
+        List<PartitionSight> partitions,
+        Optional<String> trouble,
+        Map<Integer, NodeId> nodes) {
+    private static final Duration PATIENCE = Duration.ofMillis(700);
+    private static final Duration KAFKAS_PATIENCE = Duration.ofSeconds(2);
+
+    /** Asks each server once. */
+    static ClusterSight of(Attempt attempt, Observation observation) throws InterruptedException {
+        Cluster cluster = attempt.cluster();
+        Map<NodeId, Endpoint> addresses = new TreeMap<>();
+        Map<NodeId, String> epochs = CurrentEpochs.on(cluster);
+        Map<Integer, NodeId> nodes = new HashMap<>();
+        for (NodeSpec node : cluster.spec().nodes()) {
+            addresses.put(node.id(), cluster.client(node.id()));
+            if (node.id().kind() != NodeId.Kind.ZK) {
+                nodes.put(node.serverId(), node.id());
+            }
+        }
+        Map<NodeId, Endpoint> servers = new HashMap<>(addresses);
+        servers.keySet().retainAll(answering(observation, NodeId.Kind.ZK));
+        Set<Long> learners = attempt.history().all(Event.SessionOpened.class).stream()
+                .map(Event.SessionOpened::session)
+                .collect(Collectors.toSet());
+        Map<NodeId, String> watchers = FourLetterWords.ask("wchp", servers, PATIENCE);
+        Topics topics = topics(attempt, observation, addresses, nodes);
+        return new ClusterSight(
+                observation,
+                addresses,
+                epochs,
+                SessionSight.all(servers, watchers, PATIENCE),
+                Watches.onChildren(servers, watchers, PATIENCE),
+                learners,
+                attempt.bench().session(),
+                topics.partitions(),
+                topics.trouble(),
+                nodes);
+    }
+
+    /** What could be found out about topics. */
+    private record Topics(List<PartitionSight> partitions, Optional<String> trouble) {}
+
+    private static Topics topics(
+            Attempt attempt, Observation observation, Map<NodeId, Endpoint> addresses, Map<Integer, NodeId> nodes)
+            throws InterruptedException {
+        Set<NodeId> answering = answering(observation, NodeId.Kind.KAFKA);
+        if (answering.isEmpty()) {
+            return new Topics(List.of(), Optional.empty());
+        }
+        Map<Integer, Endpoint> brokers = new HashMap<>();
+        nodes.forEach((number, node) -> {
+            if (answering.contains(node)) {
+                brokers.put(number, addresses.get(node));
+            }
+        });
+        if (observation.servers().stream().anyMatch(server -> server.condition() == Condition.PAUSED)) {
+            return withoutAdminClient(brokers);
+        }
+        try {
+            return new Topics(PartitionLook.all(attempt.bench().admin(), brokers, KAFKAS_PATIENCE), Optional.empty());
+        } catch (ExecutionException | TimeoutException e) {
+            String why = e instanceof TimeoutException
+                    ? "not within " + KAFKAS_PATIENCE.toSeconds() + " s"
+                    : "" + e.getCause();
+            return new Topics(List.of(), Optional.of("The brokers did not describe their topics: " + why + "."));
+        }
+    }
+
+    /** The admin client may send its request to the paused broker. */
+    private static Topics withoutAdminClient(Map<Integer, Endpoint> brokers) {
+        try {
+            BrokerMetadata metadata =
+                    BrokerMetadata.of(brokers.values().iterator().next(), KAFKAS_PATIENCE);
+            return new Topics(metadata.withOffsets(brokers, KAFKAS_PATIENCE), Optional.empty());
+        } catch (IOException e) {
+            return new Topics(List.of(), Optional.of("The brokers did not describe their topics: " + e + "."));
+        }
+    }
+
+    private static Set<NodeId> answering(Observation observation, NodeId.Kind kind) {
+        return observation.servers().stream()
+                .filter(sight -> sight.node().kind() == kind && sight.condition() != Condition.PAUSED)
+                .filter(sight -> sight.role() != Role.DOWN && sight.role() != Role.SILENT)
+                .map(ServerSight::node)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,208 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.repl.input.Language;
+
+/** Every prompt command, with where it may run. A {@link CommandHandler} runs it; {@code help/NAME.md} may say more. */
+public enum Command {
+    LESSONS("/lessons [TRACK]", "list the lessons and what you have solved", Group.READING, Scope.PROMPT),
+    NEXT("/next", "go to the next part or lesson", Group.READING, Scope.LESSON),
+    BACK("/back", "go to the previous part or lesson", Group.READING, Scope.PROMPT),
+    GOTO("/goto LESSON [PART]", "open a lesson: /goto tree", Group.READING, Scope.PROMPT),
+    SEARCH("/search WORDS", "find the lessons that explain something", Group.READING, Scope.PROMPT, Kind.FREE_TEXT),
+    TASK("/task", "show the task, its values and your last result", Group.SOLVING, Scope.LESSON),
+    PREDICT(
+            "/predict QUESTION ANSWER",
+            "lock in your prediction before an experiment",
+            Group.SOLVING,
+            Scope.EXERCISE,
+            Kind.SAVED),
+    CHECK("/check [details]", "check your solution to this exercise", Group.SOLVING, Scope.EXERCISE),
+    HINT("/hint", "show the next hint for the first failed check", Group.SOLVING, Scope.LESSON),
+    ANSWER("/answer", "show a solution to this exercise", Group.SOLVING, Scope.LESSON),
+    SKIP("/skip", "skip the rest of this lesson", Group.SOLVING, Scope.LESSON),
+    RESET("/reset", "restart the exercise on a clean cluster", Group.SOLVING, Scope.PROMPT),
+    RETRY("/retry", "restart the exercise with new names and values", Group.SOLVING, Scope.PROMPT),
+    RESTORE("/restore", "run the lines of your unfinished attempt again", Group.SOLVING, Scope.LESSON),
+    PLAY("/play [zookeeper|kafka|both]", "open a cluster without an exercise", Group.SERVERS, Scope.PROMPT),
+    CLUSTER("/cluster [--watch]", "show roles, sessions, watches and replicas", Group.SERVERS, Scope.EVERYWHERE),
+    TIMELINE(
+            "/timeline [MOMENT | --all | --html FILE]",
+            "show what happened in this attempt",
+            Group.SERVERS,
+            Scope.PROMPT),
+    WEB("/web [--no-open | stop]", "watch your cluster live in the browser", Group.SERVERS, Scope.PROMPT),
+    AWAIT("/await", "wait until the running servers have settled", Group.SERVERS, Scope.EVERYWHERE, Kind.SAVED),
+    START("/start NODE…", "start servers", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
+    STOP("/stop NODE…", "shut servers down cleanly (SIGTERM)", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
+    KILL("/kill NODE…", "kill servers, as in a crash (SIGKILL)", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
+    RESTART("/restart NODE…", "stop and start servers", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
+    PAUSE(
+            "/pause NODE…",
+            "freeze servers, with their connections open",
+            Group.SERVERS,
+            Scope.EVERYWHERE,
+            Kind.SERVER_CONTROL),
+    RESUME("/resume NODE…", "let paused servers continue", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
+    ISOLATE(
+            "/isolate NODE…",
+            "cut servers off from the other servers",
+            Group.SERVERS,
+            Scope.EVERYWHERE,
+            Kind.SERVER_CONTROL),
+    REJOIN("/rejoin NODE…", "reconnect isolated servers", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
+    WIPE(
+            "/wipe NODE…",
+            "empty the data folder of stopped servers",
+            Group.SERVERS,
+            Scope.EVERYWHERE,
+            Kind.SERVER_CONTROL),
+    LOGS("/logs NODE [LINES]", "show the last lines of a server's log", Group.SERVERS, Scope.EVERYWHERE),
+    PROGRESS("/progress", "show your checks and hints for each exercise", Group.HANDING_IN, Scope.PROMPT),
+    VARS("/vars", "show the given values and your Java variables", Group.CODE, Scope.PROMPT),
+    LIST("/list", "show the Java that you have defined", Group.CODE, Scope.PROMPT),
+    EDIT("/edit [FILE]", "write code in an editor, then run it", Group.CODE, Scope.PROMPT),
+    OPEN("/open FILE", "run a file as if you typed it", Group.CODE, Scope.PROMPT),
+    WATCH("/watch FILE", "run and check a file each time you save it", Group.CODE, Scope.LESSON),
+    SAVE("/save FILE", "save this attempt as a file to hand in", Group.HANDING_IN, Scope.LESSON),
+    SUBMIT(
+            "/submit [FOLDER|--class]",
+            "hand in your solutions, by folder or to the class",
+            Group.HANDING_IN,
+            Scope.LESSON),
+    JOIN("/join INVITATION NAME", "join your teacher's class", Group.HANDING_IN, Scope.PROMPT, Kind.FREE_TEXT),
+    ASK("/ask [--share] [QUESTION]", "raise your hand in the class", Group.HANDING_IN, Scope.PROMPT, Kind.FREE_TEXT),
+    LEAVE("/leave", "leave the class, and stop sharing", Group.HANDING_IN, Scope.PROMPT),
+    HISTORY("/history [LINE]", "show what you typed in this attempt", Group.CODE, Scope.PROMPT),
+    JAVA("/java restart", "restart your JVM, keeping your definitions", Group.CODE, Scope.EVERYWHERE, Kind.SAVED),
+    HELP("/help [COMMAND]", "list the commands, or explain one: /help check", Group.READING, Scope.EVERYWHERE),
+    EXIT("/exit", "leave; next time you continue here", Group.READING, Scope.EVERYWHERE);
+
+    /** The sections of {@code /help}. The first two fit on its first screen. */
+    enum Group {
+        READING("Getting around"),
+        SOLVING("Solving an exercise"),
+        SERVERS("Servers"),
+        CODE("Your code"),
+        HANDING_IN("Progress, handing in and your class");
+
+        private final String title;
+
+        Group(String title) {
+            this.title = title;
+        }
+
+        String title() {
+            return title;
+        }
+    }
+
+    /** Where a command may run. A submission must not touch the grader's files or open another exercise. */
+    private enum Scope {
+        LESSON,
+        /** A lesson or the playground. */
+        PROMPT,
+        /** A lesson or a submission. */
+        EXERCISE,
+        EVERYWHERE
+    }
+
+    private enum Kind {
+        PLAIN,
+        FREE_TEXT,
+        SAVED,
+        SERVER_CONTROL
+    }
+
+    private final String usage;
+    private final String about;
+    private final Group group;
+    private final Scope scope;
+    private final Kind kind;
+
+    Command(String usage, String about, Group group, Scope scope) {
+        this(usage, about, group, scope, Kind.PLAIN);
+    }
+
+    Command(String usage, String about, Group group, Scope scope, Kind kind) {
+        this.usage = usage;
+        this.about = about;
+        this.group = group;
+        this.scope = scope;
+        this.kind = kind;
+    }
+
+    /** The name as it is typed, without the slash. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public String usage() {
+        return usage;
+    }
+
+    public String about() {
+        return about;
+    }
+
+    Group group() {
+        return group;
+    }
+
+    public boolean isAllowedInSubmission() {
+        return scope == Scope.EXERCISE || scope == Scope.EVERYWHERE;
+    }
+
+    public boolean isAllowedInPlayground() {
+        return scope == Scope.PROMPT || scope == Scope.EVERYWHERE;
+    }
+
+    /** Whether a saved submission repeats it, because it affects the verdict. */
+    public boolean isSaved() {
+        return kind == Kind.SAVED || controlsServers();
+    }
+
+    public boolean controlsServers() {
+        return kind == Kind.SERVER_CONTROL;
+    }
+
+    /** Whether {@code $name} in its arguments stands for a value. */
+    boolean expandsVariables() {
+        return kind != Kind.FREE_TEXT;
+    }
+
+    /** A new command must not take over an abbreviation: {@code /j} stays {@code /java}, although there is a /join. */
+    private int generation() {
+        return switch (this) {
+            case TASK, SEARCH, RESTORE -> 2;
+            case ASK, JOIN, LEAVE, WEB -> 1;
+            default -> 0;
+        };
+    }
+
+    /** The command with that name or abbreviation. */
+    public static Optional<Command> find(String typed) {
+        List<Command> matches = beginningWith(typed);
+        int oldest = matches.stream().mapToInt(Command::generation).min().orElse(0);
+        List<Command> candidates =
+                matches.stream().filter(each -> each.generation() == oldest).toList();
+        return matches.stream()
+                .filter(each -> each.word().equals(typed))
+                .findFirst()
+                .or(() -> candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty());
+    }
+
+    /** The command that an input such as {@code /stop zk1} names, if it names one. */
+    public static Optional<Command> in(String input) {
+        return Language.of(input) == Language.COMMAND
+                ? find(new Words(input.strip().substring(1)).first())
+                : Optional.empty();
+    }
+
+    public static List<Command> beginningWith(String typed) {
+        return Stream.of(values()).filter(each -> each.word().startsWith(typed)).toList();
+    }
+}

@@ -1,0 +1,22 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.Optional;
+import quorumbook.repl.attempt.AttemptSession;
+
+/** What differs between the prompt and a submission: the session that gets the input, and the commands that may run. */
+public interface CommandSet {
+    /** At the prompt, a command may replace it. */
+    AttemptSession session();
+
+    /** Why the command may not run here, if it may not. */
+    Optional<String> refusal(Command command);
+
+    Reply run(Command command, Words words) throws Exception;
+
+    default void beforeInput(String input) {}
+
+    default void afterInput() {}
+
+    /** A command has changed or shown the state of the cluster, and its output is on the screen. */
+    default void afterClusterCommand() {}
+}

@@ -1,0 +1,79 @@
+package quorumbook.repl.attempt.command;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.admin.Admin;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.probe.GroupProbe;
+import quorumbook.labs.probe.GroupStatus;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** The part of {@code /cluster} about consumer groups: who owns each partition, and the lag. */
+final class GroupsPage {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final int MAX_GROUPS = 12;
+    private static final int MAX_PARTITIONS = 12;
+
+    private GroupsPage() {}
+
+    static Page read(Admin admin) throws InterruptedException {
+        try {
+            return of(GroupProbe.all(admin, TIMEOUT));
+        } catch (ExecutionException | TimeoutException e) {
+            return Page.writing()
+                    .gap()
+                    .line(Span.warning("The brokers did not describe their consumer groups."))
+                    .done();
+        }
+    }
+
+    static Page of(List<GroupStatus> groups) {
+        Page.Writing page = Page.writing();
+        groups.stream().limit(MAX_GROUPS).forEach(group -> write(page, group));
+        if (groups.size() > MAX_GROUPS) {
+            page.gap()
+                    .line(Span.faint(Message.of(
+                            "{0} more groups; kafka-consumer-groups --list lists all.", groups.size() - MAX_GROUPS)));
+        }
+        return page.done();
+    }
+
+    private static void write(Page.Writing page, GroupStatus group) {
+        page.gap()
+                .line(
+                        Span.strong("group " + group.id()),
+                        Span.plain(Message.of(
+                                ": {0}, {1} protocol, members: {2}",
+                                group.state(), group.protocol(), group.members().size())));
+        List<List<Span>> rows = group.partitions().stream()
+                .limit(MAX_PARTITIONS)
+                .map(progress -> row(group, progress))
+                .toList();
+        if (!rows.isEmpty()) {
+            page.table(List.of("partition", "committed", "lag", "owner"), rows);
+        }
+        if (group.partitions().size() > MAX_PARTITIONS) {
+            page.line(Span.faint(Message.of(
+                    "{0} more partitions; kafka-consumer-groups --describe --group {1} lists all.",
+                    group.partitions().size() - MAX_PARTITIONS, group.id())));
+        }
+    }
+
+    private static List<Span> row(GroupStatus group, GroupStatus.Progress progress) {
+        return List.of(
+                Span.plain(progress.partition().toString()),
+                number(progress.committed()),
+                number(progress.lag()),
+                group.owner(progress.partition())
+                        .map(member -> Span.plain(member.clientId()))
+                        .orElse(Span.faint("none")));
+    }
+
+    private static Span number(OptionalLong value) {
+        return value.isPresent() ? Span.plain(Long.toString(value.getAsLong())) : Span.faint("-");
+    }
+}

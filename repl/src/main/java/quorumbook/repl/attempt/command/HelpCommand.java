@@ -1,0 +1,81 @@
+package quorumbook.repl.attempt.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Lists the commands, or explains one. */
+public final class HelpCommand implements CommandHandler<AttemptSession> {
+    /** The tools and the predefined Java. Each has a page among the resources. */
+    public static final List<String> TOPICS =
+            List.of("zk", "kafka", "producer", "consumer", "admin", "given", "report", "connectString");
+
+    @Override
+    public List<String> choices(AttemptSession session, Words before) {
+        return before.isEmpty()
+                ? Stream.concat(Stream.of(Command.values()).map(Command::word), TOPICS.stream())
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public Reply run(AttemptSession session, Words words) {
+        if (words.isEmpty()) {
+            return Reply.done(everything());
+        }
+        String name = words.first().startsWith("/") ? words.first().substring(1) : words.first();
+        String topic = name.replaceFirst("\\(.*", "")
+                .replaceFirst("^kafka-.*", "kafka")
+                .replaceFirst("^zkServer.*", "zk")
+                .replace("bootstrapServers", "connectString");
+        if (TOPICS.contains(topic)) {
+            return Reply.done(text(topic));
+        }
+        Optional<Command> command = Command.find(name);
+        return command.map(each -> Reply.done(page(each)))
+                .orElseGet(() -> Reply.refused(Typos.unknown(words.first(), name)));
+    }
+
+    /** The long help of a topic or command; empty if it has none. */
+    public static Page text(String name) {
+        try (InputStream text = HelpCommand.class.getResourceAsStream("help/" + name + ".md")) {
+            return text == null ? Page.empty() : Page.markdown(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Page everything() {
+        Page.Writing page = Page.writing()
+                .line(
+                        Span.code("zk …"),
+                        Span.plain(" is ZooKeeper's shell, "),
+                        Span.code("kafka-…"),
+                        Span.plain(" are Kafka's tools, anything else is Java."));
+        for (Command.Group group : Command.Group.values()) {
+            List<List<Span>> rows = Stream.of(Command.values())
+                    .filter(command -> command.group() == group)
+                    .map(command -> List.of(Span.code(command.usage()), Span.plain(command.about())))
+                    .toList();
+            page.gap().line(Span.title(group.title())).table(List.of(), rows);
+        }
+        return page.gap()
+                .line(Span.plain("You can shorten a command to any unique prefix."))
+                .line(Span.plain("For examples, type "), Span.code("/help " + String.join(" | ", TOPICS)))
+                .done();
+    }
+
+    public static Page page(Command command) {
+        return Page.writing()
+                .indented(2, Span.code(command.usage()), Span.plain("  " + command.about()))
+                .page(text(command.word()))
+                .done();
+    }
+}

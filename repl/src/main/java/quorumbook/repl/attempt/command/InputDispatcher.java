@@ -1,0 +1,250 @@
+package quorumbook.repl.attempt.command;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonException;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.StartDeclinedException;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellLines;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.InputRunner;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Runs each input as a command, a tool or Java, and decides whether a failure is the learner's or ours. */
+public final class InputDispatcher implements InputRunner {
+    private final CommandSet commands;
+    private final InputReader reader;
+    private volatile Optional<Thread> busy = Optional.empty();
+
+    /** An input, and each script around it, compares this count with its value when it began. */
+    private final AtomicInteger interrupts = new AtomicInteger();
+
+    public InputDispatcher(CommandSet commands) {
+        this.commands = commands;
+        this.reader = new InputReader(java -> commands.session().interpreters().isUnfinished(java));
+    }
+
+    public static InputDispatcher forSubmission(AttemptSession session) {
+        return new InputDispatcher(new SubmissionCommands(session));
+    }
+
+    public boolean isUnfinished(String text) {
+        return reader.isUnfinished(text);
+    }
+
+    @Override
+    public List<String> inputs(String text) {
+        return reader.inputs(text);
+    }
+
+    /** Runs each input of the text until one is interrupted. Returns {@code FAILED} if any failed. */
+    public Turn submitAll(String text) {
+        List<String> inputs = inputs(text);
+        int before = interrupts.get();
+        Turn turn = Turn.DONE;
+        for (String input : inputs) {
+            if (interrupts.get() != before) {
+                return failed(Span.warning("The lines after that were not run."));
+            }
+            Turn each = submit(input);
+            if (each == Turn.LEAVE) {
+                return each;
+            }
+            turn = each == Turn.FAILED ? each : turn;
+        }
+        return turn;
+    }
+
+    @Override
+    public Turn submit(String input) {
+        if (input.isBlank()) {
+            return Turn.DONE;
+        }
+        AttemptSession session = commands.session();
+        int interruptsBefore = interrupts.get();
+        busy = Optional.of(Thread.currentThread());
+        commands.beforeInput(input.strip());
+        try {
+            return dispatch(session, input.strip());
+        } catch (InterruptedException e) {
+            return failed(Span.warning("Stopped."));
+        } catch (StartDeclinedException e) {
+            // Otherwise each further line of a pasted text would ask again.
+            interrupts.incrementAndGet();
+            return failed(Span.plain(String.valueOf(e.getMessage())));
+        } catch (ClusterException | LessonException | IllegalArgumentException e) {
+            if (e instanceof Trouble) {
+                session.infrastructureFailed(String.valueOf(e.getMessage()));
+            }
+            return failed(Span.bad(String.valueOf(e.getMessage())));
+        } catch (Exception e) {
+            String message = Message.of("That went wrong on our side: {0}. Please report it.", e);
+            // Stopping an input at a limit can make its I/O throw. The limit then decides who is to blame.
+            if (interrupts.get() == interruptsBefore) {
+                session.infrastructureFailed(message);
+            }
+            return failed(Span.bad(message));
+        } finally {
+            busy = Optional.empty();
+            Thread.interrupted();
+            commands.afterInput();
+            commands.session().inputEnded();
+        }
+    }
+
+    @Override
+    public void interrupt() {
+        interrupts.incrementAndGet();
+        if (!commands.session().interpreters().interrupt()) {
+            busy.ifPresent(Thread::interrupt);
+        }
+    }
+
+    private Turn dispatch(AttemptSession session, String input) throws Exception {
+        return switch (Language.of(input)) {
+            case COMMAND -> command(session, input);
+            case SHELL -> shell(session, input);
+            case ZK_SERVER -> zkServer(session, input);
+            case ZK -> zk(session, input) ? Turn.DONE : Turn.FAILED;
+            case KAFKA -> afterMetadataHasSpread(session, kafka(session, input));
+            case JAVA -> afterMetadataHasSpread(session, java(session, input));
+        };
+    }
+
+    private Turn failed(Span message) {
+        commands.session().screen().show(Page.of(message));
+        return Turn.FAILED;
+    }
+
+    private static Turn afterMetadataHasSpread(AttemptSession session, boolean succeeded) throws InterruptedException {
+        if (session.hasLab()) {
+            session.attempt().letBrokersHear();
+        }
+        return succeeded ? Turn.DONE : Turn.FAILED;
+    }
+
+    private Turn command(AttemptSession session, String input) throws Exception {
+        Words words = new Words(input.substring(1));
+        Command command = Command.find(words.first())
+                .orElseThrow(() -> new IllegalArgumentException(Typos.unknown("/" + words.first(), words.first())));
+        Reply reply = run(session, command, input);
+        if (!reply.page().isEmpty()) {
+            session.screen().show(reply.page());
+        }
+        if (command.isSaved() || command == Command.CLUSTER) {
+            commands.afterClusterCommand();
+        }
+        return reply.scripts().isPresent() ? runAll(reply.scripts().get()) : reply.turn();
+    }
+
+    /** Every command passes through here, so this is where its scope is enforced. */
+    private Reply run(AttemptSession session, Command command, String input) throws Exception {
+        Optional<String> refusal = commands.refusal(command);
+        if (refusal.isPresent()) {
+            throw new IllegalArgumentException(refusal.get());
+        }
+        if (command.isSaved()) {
+            session.recordInput(input);
+        }
+        String arguments = new Words(input.substring(1)).rest();
+        return commands.run(
+                command, new Words(command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
+    }
+
+    private Turn runAll(Reply.Scripts scripts) throws Exception {
+        Turn turn = Turn.DONE;
+        Optional<String> next = scripts.next();
+        while (next.isPresent()) {
+            turn = submitAll(next.get());
+            // The script's last input has cleared it, but the wait for the next script must be interruptible.
+            busy = Optional.of(Thread.currentThread());
+            next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();
+        }
+        return turn;
+    }
+
+    private Turn shell(AttemptSession session, String input) throws Exception {
+        ShellLines.Translation translation = ShellLines.of(input);
+        if (translation.equivalent().isEmpty()) {
+            return failed(Span.bad(translation.message()));
+        }
+        if (!translation.message().isEmpty()) {
+            session.screen().show(Page.of(Span.faint(translation.message())));
+        }
+        return dispatch(session, translation.equivalent().get());
+    }
+
+    private Turn zkServer(AttemptSession session, String input) throws InterruptedException {
+        new ZkServerScript(session, (command, server) -> {
+                    try {
+                        run(session, command, "/" + command.word() + " " + server);
+                    } catch (InterruptedException | RuntimeException e) {
+                        throw e;
+                    } catch (Exception e) {
+                        throw new IllegalStateException(e);
+                    }
+                })
+                .run(input);
+        commands.afterClusterCommand();
+        return Turn.DONE;
+    }
+
+    private boolean java(AttemptSession session, String input) throws InterruptedException {
+        session.recordInput(input);
+        int before = interrupts.get();
+        List<OptionalLong> zkSessions = session.interpreters().sessions();
+        // Waiting for the servers does not count towards the time after which the input was stopped.
+        session.awaitReady();
+        long begun = System.nanoTime();
+        Evaluation evaluation = session.java(input);
+        if (interrupts.get() != before) {
+            session.typed().stopped(Duration.ofNanos(System.nanoTime() - begun));
+        } else if (evaluation.hadNoEffect()
+                && zkSessions.equals(session.interpreters().sessions())) {
+            // The first mention of zk opens a session even so, and in an election that transaction counts.
+            session.typed().dropLast();
+        }
+        return evaluation.succeeded();
+    }
+
+    private static boolean zk(AttemptSession session, String input) throws InterruptedException {
+        session.attempt();
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
+        session.recordInput(input);
+        return session.interpreters().zk(line);
+    }
+
+    private static boolean kafka(AttemptSession session, String input) throws InterruptedException {
+        session.attempt();
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
+        Optional<List<String>> lines = session.interpreters().input(line);
+        session.recordInput(input);
+        if (line.inputFile().isPresent()) {
+            session.typed().inlineInput(line.command(), lines.orElseThrow());
+        }
+        try {
+            return session.interpreters().kafka(line, lines.map(all -> withValues(all, session.given())));
+        } finally {
+            session.typed().toProgram(session.interpreters().typedToTool());
+        }
+    }
+
+    private static List<String> withValues(List<String> lines, Given given) {
+        return lines.stream()
+                .map(line -> Submission.particular(line, given.values()))
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Starts, stops or disturbs servers, and shows the proof that it took effect. */
+record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
+    @Override
+    public List<String> choices(AttemptSession session, Words before) {
+        return Nodes.names(session).stream()
+                .filter(node -> !before.all().contains(node))
+                .toList();
+    }
+
+    @Override
+    public Reply run(AttemptSession session, Words words) throws InterruptedException {
+        Attempt attempt = session.attempt();
+        Cluster cluster = attempt.cluster();
+        if (words.isEmpty()) {
+            return Reply.refused(Message.of(
+                    "Name a server, as in /{0} {1}. /cluster lists the servers.",
+                    command.word(), cluster.spec().nodes().get(0).id()));
+        }
+        List<NodeId> nodes = words.all().stream()
+                .map(word -> Nodes.named(cluster, word))
+                .distinct()
+                .toList();
+        Page.Writing page = Page.writing();
+        if (command == Command.STOP) {
+            // All at once, so that they hold no election in between.
+            cluster.stop(nodes).forEach(proof -> note(proof, attempt, page));
+            return Reply.done(page.done());
+        }
+        for (NodeId node : nodes) {
+            if (command == Command.START || command == Command.RESTART) {
+                attempt.lab().supply(attempt.bench(), node);
+            }
+            note(apply(cluster, node), attempt, page);
+        }
+        return Reply.done(page.done());
+    }
+
+    private Proof apply(Cluster cluster, NodeId node) {
+        return switch (command) {
+            case START -> cluster.start(node);
+            case KILL -> cluster.kill(node);
+            case RESTART -> cluster.restart(node);
+            case PAUSE -> cluster.pause(node);
+            case RESUME -> cluster.resume(node);
+            case ISOLATE -> cluster.isolate(node);
+            case REJOIN -> cluster.rejoin(node);
+            case WIPE -> cluster.wipe(node);
+            default -> throw new IllegalStateException(command + " does not act on one server");
+        };
+    }
+
+    private static void note(Proof proof, Attempt attempt, Page.Writing page) {
+        attempt.done(proof);
+        page.indented(
+                2,
+                Span.strong(proof.node() + " " + proof.verb()),
+                Span.faint("  " + String.join("; ", proof.evidence())));
+    }
+}

@@ -1,0 +1,34 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+
+/** The nodes that a command may name. */
+public final class Nodes {
+    private Nodes() {}
+
+    /** The node that was meant, or an error that lists those there are. */
+    static NodeId named(Cluster cluster, String word) {
+        NodeId node = NodeId.parse(word)
+                .orElseThrow(() -> new ClusterException(Message.of(
+                        "There is no server '{0}'; there are {1}.", word, String.join(", ", names(cluster)))));
+        return cluster.spec().node(node).id();
+    }
+
+    public static List<String> names(AttemptSession session) {
+        return session.attemptNow().map(Attempt::cluster).map(Nodes::names).orElse(List.of());
+    }
+
+    private static List<String> names(Cluster cluster) {
+        return cluster.spec().nodes().stream()
+                .map(NodeSpec::id)
+                .map(NodeId::toString)
+                .toList();
+    }
+}

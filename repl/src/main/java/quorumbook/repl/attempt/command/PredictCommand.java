@@ -1,0 +1,67 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.Objects;
+import quorumbook.labs.Lab;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Locks in an answer before the experiment. */
+public final class PredictCommand implements CommandHandler<AttemptSession> {
+
+    @Override
+    public List<String> choices(AttemptSession session, Words before) {
+        return before.isEmpty() ? List.copyOf(session.lab().questions().keySet()) : List.of();
+    }
+
+    @Override
+    public Reply run(AttemptSession session, Words words) throws Exception {
+        if (words.rest().isEmpty()) {
+            return Reply.failed(questions(session));
+        }
+        String question = question(session.lab(), words.first());
+        String answer = words.rest();
+        if (!session.predict(question, answer)) {
+            return Reply.failed(unreadable(session, question, answer));
+        }
+
+        return Reply.done(Page.of(
+                Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain(".")));
+    }
+
+    /** A number stands for the question at that place in the list. */
+    private static String question(Lab lab, String typed) {
+        List<String> ids = List.copyOf(lab.questions().keySet());
+        int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
+        return number >= 1 && number <= ids.size() ? ids.get(number - 1) : typed;
+    }
+
+    private static Page unreadable(AttemptSession session, String question, String answer) {
+        Page.Writing page = Page.writing()
+                .line(
+                        Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in. ", answer)),
+                        Span.plain(
+                                Objects.requireNonNull(session.lab().questions().get(question))));
+        session.lab()
+                .exampleAnswer(session.given(), question)
+                .ifPresent(example -> page.line(
+                        Span.plain("An answer looks like this: "), Span.code("/predict " + question + " " + example)));
+        return page.done();
+    }
+
+    /** All questions, each with the answer that holds now. */
+    public static Page questions(AttemptSession session) {
+        Page.Writing page = Page.writing();
+        session.lab().questions().forEach((id, question) -> {
+            String lockedIn = session.attemptNow()
+                    .flatMap(attempt -> attempt.lockedIn(id))
+                    .map(answer -> "  Locked in: " + answer)
+                    .orElse("");
+            page.indented(2, Span.code(id), Span.plain("  " + question), Span.good(lockedIn));
+        });
+        return page.line(Span.plain("Type the question's name and your answer: "), Span.code(Command.PREDICT.usage()))
+                .done();
+    }
+}

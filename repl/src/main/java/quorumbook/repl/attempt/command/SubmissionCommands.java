@@ -1,0 +1,51 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** The commands of a submission. It can run one only if the command's scope allows that, and its handler is here. */
+public record SubmissionCommands(AttemptSession session) implements CommandSet {
+    /** The prompt uses these handlers too. */
+    public static final Map<Command, CommandHandler<AttemptSession>> HANDLERS = Map.ofEntries(
+            Map.entry(Command.PREDICT, new PredictCommand()),
+            Map.entry(Command.CHECK, new CheckCommand()),
+            Map.entry(Command.CLUSTER, new ClusterCommand()),
+            Map.entry(Command.AWAIT, new AwaitCommand()),
+            Map.entry(Command.START, new NodeCommand(Command.START)),
+            Map.entry(Command.STOP, new NodeCommand(Command.STOP)),
+            Map.entry(Command.KILL, new NodeCommand(Command.KILL)),
+            Map.entry(Command.RESTART, new NodeCommand(Command.RESTART)),
+            Map.entry(Command.PAUSE, new NodeCommand(Command.PAUSE)),
+            Map.entry(Command.RESUME, new NodeCommand(Command.RESUME)),
+            Map.entry(Command.ISOLATE, new NodeCommand(Command.ISOLATE)),
+            Map.entry(Command.REJOIN, new NodeCommand(Command.REJOIN)),
+            Map.entry(Command.WIPE, new NodeCommand(Command.WIPE)),
+            Map.entry(Command.LOGS, new LogsCommand()),
+            Map.entry(Command.JAVA, new JavaCommand()),
+            Map.entry(Command.HELP, new HelpCommand()),
+            Map.entry(Command.EXIT, (any, words) -> Reply.leave(Page.of(Span.plain("Goodbye.")))));
+
+    @Override
+    public Optional<String> refusal(Command command) {
+        if (command.isAllowedInSubmission()) {
+            return Optional.empty();
+        }
+        List<String> allowed = Stream.of(Command.values())
+                .filter(Command::isAllowedInSubmission)
+                .map(each -> "/" + each.word())
+                .toList();
+        return Optional.of(Message.of("/{0} is not allowed in a submission. It may use {1}.", command.word(), allowed));
+    }
+
+    @Override
+    public Reply run(Command command, Words words) throws Exception {
+        return Objects.requireNonNull(HANDLERS.get(command)).run(session, words);
+    }
+}

@@ -1,0 +1,31 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import quorumbook.labs.Report;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.timeline.Break;
+import quorumbook.repl.page.timeline.Timeline;
+
+/** The timeline of the open attempt, marked where the last check found a claim broken. */
+public final class Timelines {
+    private Timelines() {}
+
+    public static Timeline of(AttemptSession session) throws InterruptedException {
+        session.attempt();
+        session.screen().busy("reading the server logs");
+        try {
+            return Timeline.of(
+                    session.historyForDisplay(),
+                    session.latestReport().map(Timelines::breaks).orElse(List.of()));
+        } finally {
+            session.screen().idle();
+        }
+    }
+
+    private static List<Break> breaks(Report report) {
+        return report.judged().stream()
+                .map(each -> new Break(each.check().claim(), report.evidence(each)))
+                .filter(each -> !each.events().isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,63 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+
+/** Finds the server that an argument of {@code zkServer.sh} means. It reads no file, so it is safe for a submission. */
+final class ZkServerNames {
+    /** The file of a tutorial with one server. It does not say which server of an ensemble is meant. */
+    private static final Pattern DEFAULT_FILE = Pattern.compile("(?:\\./)?zoo\\.cfg|(?:.*/)?conf/zoo\\.cfg");
+
+    private static final Pattern NUMBERED =
+            Pattern.compile("(?:.*/)?(?:(?:zk|zoo|zookeeper)-?([1-9]\\d?))(?:\\.cfg|/(?:conf/)?zoo\\.cfg)");
+
+    private ZkServerNames() {}
+
+    static List<NodeId> all(ClusterSpec spec) {
+        return spec.nodes().stream()
+                .map(NodeSpec::id)
+                .filter(node -> node.kind() == NodeId.Kind.ZK)
+                .toList();
+    }
+
+    /**
+     * The servers that the word may mean: one, or all for a plain {@code zoo.cfg}.
+     *
+     * @throws IllegalArgumentException if it means none; the message is for the learner
+     */
+    static List<NodeId> meantBy(String word, ClusterSpec spec) {
+        List<NodeId> all = all(spec);
+        Optional<NodeId> named =
+                NodeId.parse(word).or(() -> spec instanceof HandInstalled own ? installed(word, own) : numbered(word));
+        if (named.isEmpty() && DEFAULT_FILE.matcher(word).matches()) {
+            return all;
+        }
+        return List.of(named.filter(all::contains)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'%s' names no ZooKeeper server of this lab. Use a name (%s) or a config file such as zk1/zoo.cfg."
+                                .formatted(word, list(all)))));
+    }
+
+    static String list(List<NodeId> servers) {
+        return String.join(", ", servers.stream().map(NodeId::toString).toList());
+    }
+
+    private static Optional<NodeId> numbered(String file) {
+        Matcher found = NUMBERED.matcher(file);
+        return found.matches() ? Optional.of(NodeId.zk(Integer.parseInt(found.group(1)))) : Optional.empty();
+    }
+
+    /** The learner wrote these files, so another path is another file, and the server would not start from it. */
+    private static Optional<NodeId> installed(String file, HandInstalled spec) {
+        return all(spec).stream()
+                .filter(server -> file.replaceFirst("^\\./", "").equals(server + "/zoo.cfg")
+                        || file.equals(spec.configuration(server).toString().replace('\\', '/')))
+                .findFirst();
+    }
+}

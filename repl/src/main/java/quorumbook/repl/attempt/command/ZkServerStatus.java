@@ -1,0 +1,85 @@
+package quorumbook.repl.attempt.command;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.FourLetterWords;
+
+/**
+ * The output of {@code zkServer.sh status}. Like the real script it sends {@code srvr}, which opens no session and so
+ * uses up no zxid.
+ *
+ * @param lines what the real script would print, without the lines that would be untrue here
+ * @param notes why a server that runs is reported as "probably not running"
+ */
+record ZkServerStatus(List<String> lines, List<String> notes) {
+    private static final String NO_MODE = "Error contacting service. It is probably not running.";
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    static ZkServerStatus of(Cluster cluster, List<NodeId> servers) {
+        Map<NodeId, Condition> conditions = new HashMap<>();
+        Map<NodeId, Endpoint> asked = new HashMap<>();
+        for (NodeId server : servers) {
+            Condition condition = cluster.condition(server);
+            conditions.put(server, condition);
+            // Another program may listen at the port of a server that is down.
+            if (condition == Condition.RUNNING || condition == Condition.ISOLATED) {
+                asked.put(server, cluster.client(server));
+            }
+        }
+        Map<NodeId, String> answers = FourLetterWords.ask("srvr", asked, TIMEOUT);
+        List<String> notes = servers.stream()
+                .flatMap(server -> note(
+                        server,
+                        conditions.getOrDefault(server, Condition.STOPPED),
+                        Optional.ofNullable(answers.get(server)))
+                        .stream())
+                .toList();
+        if (servers.size() > 1) {
+            // With the name on every line, "| grep leader" still says who leads.
+            return new ZkServerStatus(
+                    servers.stream()
+                            .map(server -> server + ": " + result(answers.getOrDefault(server, "")))
+                            .toList(),
+                    notes);
+        }
+        NodeId server = servers.get(0);
+        String result = result(answers.getOrDefault(server, ""));
+        Endpoint client = cluster.client(server);
+        String port =
+                "Client port found: %d. Client address: %s. Client SSL: false.".formatted(client.port(), client.host());
+        // The learner's own zoo.cfg may name another port than the one that was asked.
+        boolean isKnown = !(cluster.spec() instanceof HandInstalled) || answers.containsKey(server);
+        return new ZkServerStatus(isKnown ? List.of(port, result) : List.of(result), notes);
+    }
+
+    private static String result(String answer) {
+        return answer.lines()
+                .filter(line -> line.startsWith("Mode: "))
+                .findFirst()
+                .orElse(NO_MODE);
+    }
+
+    private static Optional<String> note(NodeId server, Condition condition, Optional<String> answer) {
+        if (!result(answer.orElse("")).equals(NO_MODE)) {
+            return Optional.empty();
+        }
+        return switch (condition) {
+            case STOPPED -> Optional.empty();
+            case DIED -> Optional.of(server + " has exited by itself. /logs " + server + " shows why.");
+            case PAUSED -> Optional.of(server + " is paused, so it cannot answer.");
+            case RUNNING, ISOLATED ->
+                Optional.of(server
+                        + (answer.isPresent()
+                                ? " is running, but does not serve: it is starting, or has no quorum."
+                                : " is running, but it has not answered. It may still be starting."));
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** Input dispatch, the table of all commands, and the handlers of those that a submission may use. */
+@NullMarked
+package quorumbook.repl.attempt.command;
+
+import org.jspecify.annotations.NullMarked;

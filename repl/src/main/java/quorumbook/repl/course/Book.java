@@ -1,0 +1,130 @@
+package quorumbook.repl.course;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonException;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.LessonReader;
+import quorumbook.lessons.Syllabus;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.file.SavedText;
+
+/** The lessons in their order, each joined by its id with its lab, its starter file and its answers. */
+public final class Book {
+    private final Path home;
+    private final Optional<CourseFolder> course;
+    private final Syllabus syllabus;
+
+    /** Grading a class opens the same lesson hundreds of times. */
+    private final Map<LessonId, Read> lessons = new ConcurrentHashMap<>();
+
+    private record Read(Lesson lesson, Instant written) {}
+
+    private Book(Path home, Optional<CourseFolder> course) {
+        this.home = home;
+        this.course = course;
+        this.syllabus = course.isPresent() ? course.get().syllabus() : Syllabus.in(home.resolve("lessons"));
+    }
+
+    /** The built-in course of the project in {@code home}. Lessons are read when they are opened. */
+    public static Book in(Path home) {
+        return new Book(home, Optional.empty());
+    }
+
+    /**
+     * The course in that folder, or else the built-in one.
+     *
+     * @throws quorumbook.repl.course.CourseException for a mistake in the course
+     */
+    public static Book of(Places places, Optional<Path> folder) {
+        return folder.isEmpty()
+                ? in(places.home())
+                : new Book(
+                        places.home(),
+                        Optional.of(CourseFolder.open(
+                                folder.get(),
+                                places.home().resolve("lessons"),
+                                places.state().resolve("courses"))));
+    }
+
+    public Optional<CourseFolder> course() {
+        return course;
+    }
+
+    public Syllabus syllabus() {
+        return syllabus;
+    }
+
+    /** As its text is now: an author may be writing it. */
+    public Lesson lesson(LessonId id) {
+
+        LessonReader reader = new LessonReader(folderWith(id + ".md"));
+        Instant written = Instant.ofEpochMilli(reader.file(id).toFile().lastModified());
+        Read before = lessons.get(id);
+        if (before != null && before.written().equals(written)) {
+            return before.lesson();
+        }
+        Lesson lesson = reader.read(id);
+        lessons.put(id, new Read(lesson, written));
+        return lesson;
+    }
+
+    /** A course's own file takes the place of the built-in one. */
+    private Path folderWith(String file) {
+        return course.map(CourseFolder::root)
+                .filter(root -> Files.exists(root.resolve(file)))
+                .orElseGet(() -> home.resolve("lessons"));
+    }
+
+    public String title(LessonId id) {
+        return lesson(id).title();
+    }
+
+    /** The lesson's exercise, if it has one. */
+    public Optional<Lab> lab(LessonId id) {
+        return course.flatMap(own -> own.lab(id)).or(() -> Catalogue.find(LabId.of(id.toString())));
+    }
+
+    /** The exercise, or else the cluster that the lesson names for its run blocks. */
+    public Optional<Lab> servers(LessonId id) {
+
+        return lab(id).or(() ->
+                lesson(id).cluster().map(cluster -> new PracticeCluster(LabId.of(id.toString()), cluster)));
+    }
+
+    /** The folder that holds {@code TRACK/NAME} with that exercise's answers. */
+    public Path answers(LessonId id) {
+        return course.filter(own -> own.lab(id).isPresent())
+                .map(CourseFolder::root)
+                .orElse(home)
+                .resolve("answers");
+    }
+
+    /** The model answer, if answers are installed and the syllabus allows them. */
+    public Optional<String> answer(LessonId id) {
+        return syllabus.showsAnswers() ? read(answers(id).resolve(id + "/answer.jsh")) : Optional.empty();
+    }
+
+    /** What {@code /edit} shows before the learner has written anything. */
+    public Optional<String> starter(LessonId id) {
+        String file = id + ".starter.jsh";
+        return read(folderWith(file).resolve(file));
+    }
+
+    private static Optional<String> read(Path file) {
+        try {
+            return Files.exists(file) ? Optional.of(SavedText.read(file)) : Optional.empty();
+        } catch (IOException e) {
+            throw new LessonException("Cannot read %s (%s).".formatted(file, e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package quorumbook.repl.course;
+
+import java.util.List;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Lab;
+import quorumbook.labs.LabId;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.lessons.Lesson;
+
+/** The servers of the playground, or of a lesson that has no exercise. */
+public record PracticeCluster(LabId id, ClusterSpec cluster) implements Lab {
+
+    PracticeCluster(LabId id, Lesson.Servers servers) {
+        this(id, servers.kafka() ? KRaft.combined(servers.count()) : Ensemble.of(servers.count()));
+    }
+
+    @Override
+    public Given given(long seed) {
+        return Given.from(seed).done();
+    }
+
+    @Override
+    public History trial(Bench bench) {
+        return bench.history();
+    }
+
+    @Override
+    public List<Check> checks() {
+        return List.of();
+    }
+}

@@ -1,0 +1,145 @@
+package quorumbook.repl.grading.run;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.JvmShutdown;
+import quorumbook.labs.kit.Message;
+
+/**
+ * Grades one submission at a time. If any check is unknown, it runs the submission once more on new servers. It replaces a
+ * runner that hangs or throws an {@link Error}.
+ */
+public final class RetryingGrader implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RetryingGrader.class);
+
+    /** For starting servers and running the checks, on top of the submission's own time. */
+    private static final Duration OVERHEAD = Duration.ofMinutes(10);
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration OUTAGE_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration OUTAGE_POLL = Duration.ofSeconds(1);
+
+    /** An exercise that compares timings runs alone in this process. The lock is fair, so that it gets its turn. */
+    private static final ReadWriteLock MACHINE = new ReentrantReadWriteLock(true);
+
+    private final Results results;
+    private final Supplier<Runner> runners;
+    private final Duration timeout;
+    private final BooleanSupplier stopped;
+
+    // Guarded by this.
+    private Optional<Runner> runner = Optional.empty();
+    private boolean closed;
+
+    /**
+     * @param runners creates a runner with servers of its own
+     * @param timeout for one try, after which its runner is replaced
+     * @param stopped whether the caller has begun to stop
+     */
+    public RetryingGrader(Results results, Supplier<Runner> runners, Duration timeout, BooleanSupplier stopped) {
+        this.results = results;
+        this.runners = runners;
+        this.timeout = timeout;
+        this.stopped = stopped;
+    }
+
+    /** A timeout that no working runner reaches, for submissions with that time limit. */
+    public static Duration timeoutFor(Duration limit) {
+        return limit.plus(OVERHEAD);
+    }
+
+    /** @throws InterruptedException also if the caller or the JVM began to stop meanwhile */
+    public Tried judge(Paper paper) throws InterruptedException {
+        // Also on the first try: a fail that another job's load has caused would not be tried again.
+        Lock turn = results.lab(paper).comparesTimings() ? MACHINE.writeLock() : MACHINE.readLock();
+        turn.lockInterruptibly();
+        try {
+            Tried first = tryOn(Runner.Servers.REUSED, paper);
+            return first.isWhole() ? first : tryOn(Runner.Servers.NEW, paper).after(first);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private Tried tryOn(Runner.Servers servers, Paper paper) throws InterruptedException {
+        Tried tried = results.of(paper, runWithTimeout(paper, servers), servers == Runner.Servers.NEW);
+        if (stopped.getAsBoolean() || JvmShutdown.hasBegun()) {
+            // Stopping ends the servers, which may have changed the verdict.
+            throw new InterruptedException("stopped while " + paper.learner() + " was being judged");
+        }
+        return tried;
+    }
+
+    RunResult runWithTimeout(Paper paper, Runner.Servers servers) throws InterruptedException {
+        BackgroundTask<RunResult> task = BackgroundTask.call("quorumbook-runner", () -> run(paper, servers));
+        try {
+            return task.await(timeout);
+        } catch (ExecutionException e) {
+            Throwable cause = Cause.of(e);
+            if (cause instanceof Exception) {
+                return new RunResult.Crashed(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+            }
+            // After an OutOfMemoryError, for example, the runner's state is unknown.
+            discardRunner();
+            return new RunResult.Crashed(cause.toString());
+        } catch (TimeoutException e) {
+            task.thread().interrupt();
+            discardRunner();
+            return new RunResult.Crashed(Message.of("There was no verdict within {0} minutes.", timeout.toMinutes()));
+        } catch (InterruptedException e) {
+            task.thread().interrupt();
+            task.thread().join(CLOSE_TIMEOUT.toMillis());
+            throw e;
+        }
+    }
+
+    private RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
+        Runner current = runner();
+        if (servers == Runner.Servers.NEW) {
+            // Otherwise a short outage would use up both tries of many submissions. If it lasts, the run reports it.
+            Eventually.look(OUTAGE_TIMEOUT, OUTAGE_POLL, current::canStartServers, Boolean::booleanValue);
+        }
+        return current.run(paper.exercise(), paper.text(), paper.seed(), servers);
+    }
+
+    private synchronized Runner runner() {
+        if (closed) {
+            // Nothing would end a new runner's servers.
+            throw new IllegalStateException("Grading has been ended.");
+        }
+        if (runner.isEmpty()) {
+            runner = Optional.of(runners.get());
+        }
+        return runner.get();
+    }
+
+    private synchronized void discardRunner() throws InterruptedException {
+        Optional<Runner> discarded = runner;
+        runner = Optional.empty();
+        try {
+            BackgroundTask.run("quorumbook-replacing", () -> discarded.ifPresent(Runner::close))
+                    .await(CLOSE_TIMEOUT);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("a replaced runner could not be closed", e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        runner.ifPresent(Runner::close);
+        runner = Optional.empty();
+    }
+}

@@ -1,0 +1,37 @@
+package quorumbook.repl.grading.run;
+
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.lessons.LessonId;
+
+/** Runs one submission at a time. {@link SubmissionRunner} does it on real servers; tests and benchmarks simulate it. */
+public interface Runner extends AutoCloseable {
+    enum Servers {
+        /** The last submission's servers if they can be verified as clean, or else new ones. */
+        REUSED,
+        NEW
+    }
+
+    RunResult run(LessonId exercise, String submission, long seed, Servers servers) throws InterruptedException;
+
+    /**
+     * For callers that make no second try.
+     *
+     * @throws ClusterException if there is no verdict that counts
+     */
+    default Examined runOnce(LessonId exercise, String submission, long seed) throws InterruptedException {
+        RunResult result = run(exercise, submission, seed, Servers.REUSED);
+        if (result instanceof RunResult.NotJudged failure) {
+            throw new ClusterException(failure.reason());
+        }
+        return result.evidence().orElseThrow();
+    }
+
+    /** False during an outage, such as a restart of the Docker engine. */
+    default boolean canStartServers() {
+        return true;
+    }
+
+    /** Ends its servers and JVMs. */
+    @Override
+    void close();
+}

@@ -1,0 +1,252 @@
+package quorumbook.repl.grading.run;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Patience;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict.Outcome;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.observe.ServerLog;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.attempt.SessionListener;
+import quorumbook.repl.attempt.command.InputDispatcher;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.page.BoundedScreen;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.runtime.Clusters;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.Station;
+
+/** Runs each submission in an {@link AttemptSession} of its own, checks it, and decides whether the report counts. */
+public final class SubmissionRunner implements Runner {
+    private static final Logger LOG = LoggerFactory.getLogger(SubmissionRunner.class);
+
+    /** How long a submission may take to stop at its time limit. The compiler ignores interrupts. */
+    private static final Duration GRACE = Duration.ofSeconds(20);
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+    private static final int LOG_LINES = 200;
+
+    private final Program program;
+    private final Book book;
+    private final Station station;
+    private final Clusters clusters;
+    private final BiFunction<Station, Screen, Interpreters> interpreters;
+    private final Limits limits;
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(task -> BackgroundTask.daemon("quorumbook-time-limit", task));
+    private volatile boolean keepsSpare;
+
+    /** @param interpreters creates those of one submission, inside or outside the sandbox */
+    public SubmissionRunner(
+            Program program, Book book, BiFunction<Station, Screen, Interpreters> interpreters, Limits limits) {
+        this.program = program;
+        this.book = book;
+        this.station = program.station();
+        this.clusters = station.clusters();
+        this.interpreters = interpreters;
+        this.limits = limits;
+    }
+
+    /** Without a sandbox, and with the usual limits. */
+    public static SubmissionRunner trusting(Program program, Book book) {
+        return new SubmissionRunner(
+                program, book, (station, screen) -> Interpreters.of(program, station, screen), Limits.usual());
+    }
+
+    /** If these jobs leave room for it, starts the next submission's servers while the current one runs. */
+    public SubmissionRunner withSparesFor(Jobs jobs) {
+        keepsSpare = jobs.haveSpares();
+        return this;
+    }
+
+    @Override
+    public boolean canStartServers() {
+        return program.isServed();
+    }
+
+    @Override
+    public RunResult run(LessonId exercise, String submission, long seed, Servers servers) throws InterruptedException {
+        Lab lab = book.lab(exercise)
+                .orElseThrow(() -> new ClusterException(Message.of("{0} has no exercise.", exercise)));
+        if (servers == Servers.NEW) {
+            clusters.close();
+        }
+        // No spare starts beside a second try: the first may have failed because the machine was busy.
+        clusters.lookAhead(keepsSpare && servers == Servers.REUSED);
+        Laps laps = new Laps();
+        AtomicReference<Runnable> onFlood = new AtomicReference<>(() -> {});
+        BoundedScreen screen = new BoundedScreen(limits.kept(), limits.output(), () -> clock.execute(onFlood.get()));
+        SessionHost host = new SessionHost(() -> clusters, interpreters.apply(station, screen), screen);
+        Optional<Attempt> attempt = Optional.empty();
+        Checked checked;
+        try {
+            AttemptSession session = new AttemptSession(host, Optional.of(lab), seed, SessionListener.NONE);
+            try {
+                attempt = Optional.of(prepare(session, laps));
+            } catch (ClusterException e) {
+                return noServers(lab, e);
+            }
+            TimedInputs inputs = new TimedInputs(
+                    InputDispatcher.forSubmission(session),
+                    clock,
+                    limits,
+                    () -> Patience.begin(host.interpreters()::cpu));
+            onFlood.set(
+                    () -> inputs.end("limit: output (ended after it had printed " + limits.output() + " characters)"));
+            checked = runAndCheck(session, inputs, submission, screen, laps);
+        } finally {
+            cleanUp(host, attempt);
+        }
+        laps.lap(Stage.LEAVING);
+        return checked.result(laps.spent());
+    }
+
+    /** @param doubt why the report must not count, if it must not */
+    private record Checked(Examined examined, Optional<String> doubt) {
+        RunResult result(Spent spent) {
+            return doubt.isPresent()
+                    ? new RunResult.Inconclusive(doubt.get(), examined.with(spent))
+                    : new RunResult.Judged(examined.with(spent));
+        }
+    }
+
+    private Attempt prepare(AttemptSession session, Laps laps) throws InterruptedException {
+        Optional<Cluster> before = clusters.live().map(Clusters.Live::cluster);
+        Attempt attempt = session.attempt();
+        Stage waiting = before.equals(Optional.of(attempt.cluster())) ? Stage.RESET : Stage.SERVERS;
+        laps.lap(waiting);
+        laps.move(attempt.preparation(), waiting, Stage.PREPARING);
+        return attempt;
+    }
+
+    private RunResult noServers(Lab lab, ClusterException failure) {
+        if (clusters.refusal(lab).isPresent()) {
+            // This runtime cannot run this exercise. That is no outage, and must not stop the grading of others.
+            throw failure;
+        }
+        // The session adds advice for a learner at the prompt.
+        Throwable reason = failure.getCause() instanceof ClusterException cause ? cause : failure;
+        return new RunResult.NoServers(String.valueOf(reason.getMessage()));
+    }
+
+    private Checked runAndCheck(
+            AttemptSession session, TimedInputs inputs, String submission, BoundedScreen screen, Laps laps)
+            throws InterruptedException {
+        Attempt attempt = session.attemptNow().orElseThrow();
+        long start = System.nanoTime();
+        boolean returned = runInputs(inputs, submission);
+        laps.lap(Stage.SUBMISSION);
+        laps.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
+        if (session.interpreters().haveJava()) {
+            attempt.bench().expectLateWork();
+        }
+        // The session would wait for an interpreter that hangs.
+        Report report = returned ? session.check() : attempt.check();
+        laps.lap(Stage.CHECKS);
+        Optional<String> doubt = session.infrastructureFailure()
+                .or(() -> inputs.doubt()
+                        .map(why -> Message.of(
+                                "A limit of time was reached, and nobody can tell by whose fault: {0}.", why)));
+        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        List<String> reached = Stream.concat(inputs.limitsReached().stream(), session.interpreters().limits().stream())
+                .distinct()
+                .toList();
+        Map<String, String> logs = logs(report, attempt, doubt.isPresent());
+        return new Checked(
+                new Examined(report, screen.text(), inputs.failed(), reached, took, Spent.nothing(), logs), doubt);
+    }
+
+    /** Returns false if an input did not stop, and its thread was abandoned. */
+    private boolean runInputs(TimedInputs inputs, String submission) throws InterruptedException {
+        BackgroundTask<Object> task = BackgroundTask.run("quorumbook-submission", () -> inputs.run(submission));
+        try {
+            task.await(limits.whole().plus(GRACE));
+            return true;
+        } catch (TimeoutException e) {
+            task.thread().interrupt();
+            return false;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StackOverflowError) {
+                inputs.end("limit: source (nested too deep for the compiler)");
+                return true;
+            }
+            throw new ClusterException(
+                    Message.of("The submission could not be run to its end: {0}", Cause.of(e)), Cause.of(e));
+        } catch (InterruptedException e) {
+            inputs.end("ended with the whole run");
+            throw e;
+        }
+    }
+
+    private static Map<String, String> logs(Report report, Attempt attempt, boolean inconclusive) {
+        Map<String, String> logs = new TreeMap<>();
+        if (report.outcome() != Outcome.PASS || inconclusive) {
+            for (NodeSpec node : attempt.cluster().spec().nodes()) {
+                List<String> lines = log(attempt, node.id(), inconclusive);
+                if (!lines.isEmpty()) {
+                    logs.put(node.id().toString(), String.join("\n", lines) + "\n");
+                }
+            }
+        }
+        return logs;
+    }
+
+    /** In an inconclusive run, an unreadable log must not hide the first failure. */
+    private static List<String> log(Attempt attempt, NodeId node, boolean inconclusive) {
+        try {
+            return ServerLog.since(attempt.bench().begun(), attempt.cluster().serverLog(node, LOG_LINES));
+        } catch (ClusterException e) {
+            if (inconclusive) {
+                return List.of("[" + e.getMessage() + "]");
+            }
+            throw e;
+        }
+    }
+
+    /** Also ends the servers if this submission could affect the next: it may still run, or has filled their memory. */
+    private void cleanUp(SessionHost host, Optional<Attempt> attempt) throws InterruptedException {
+        BackgroundTask<Object> closing = BackgroundTask.run("quorumbook-leaving", () -> {
+            try (host) {
+                attempt.ifPresent(Attempt::clear);
+            }
+        });
+        try {
+            closing.await(CLOSE_TIMEOUT);
+            if (host.interpreters().haveFilledServers()) {
+                clusters.close();
+            }
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.warn("a session could not be closed, so its cluster is ended", e);
+            clusters.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        clock.shutdownNow();
+        station.close();
+    }
+}

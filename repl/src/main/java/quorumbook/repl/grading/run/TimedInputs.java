@@ -1,0 +1,174 @@
+package quorumbook.repl.grading.run;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import quorumbook.labs.Patience;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.InputRunner;
+
+/**
+ * Runs a submission's inputs under a timeout for each and a timeout for all. An input that is starved of CPU gets up to
+ * four times as long. If it is still starved then, the timeout is inconclusive.
+ */
+final class TimedInputs {
+    private static final int MAX_QUOTED_LENGTH = 80;
+    private static final long CPU_POLL_MILLIS = 500;
+    private static final int MAX_TIMEOUT_FACTOR = 4;
+
+    private final InputRunner runner;
+    private final ScheduledExecutorService clock;
+    private final Limits limits;
+    private final Supplier<Patience> cpuMeter;
+
+    // Guarded by this.
+    private final List<String> limitsReached = new ArrayList<>();
+    private final SortedMap<Integer, String> failed = new TreeMap<>();
+    private int current;
+    private boolean over;
+    private Optional<Patience> patience = Optional.empty();
+    private Optional<String> doubt = Optional.empty();
+    /** Why an input had longer than its time: those after it have that much less of the time for all. */
+    private Optional<String> stretched = Optional.empty();
+
+    /** @param cpuMeter starts to measure the CPU time that is available to an input */
+    TimedInputs(InputRunner runner, ScheduledExecutorService clock, Limits limits, Supplier<Patience> cpuMeter) {
+        this.runner = runner;
+        this.clock = clock;
+        this.limits = limits;
+        this.cpuMeter = cpuMeter;
+    }
+
+    /** Returns when all inputs have been run, or one of the limits has ended them. */
+    void run(String submission) {
+        Duration each = TimeLimit.of(submission);
+        ScheduledFuture<?> watch = in(
+                limits.whole(),
+                () -> endLate("limit: time (the submission was ended after "
+                        + limits.whole().toSeconds() + " s)"));
+        try {
+            int number = 0;
+            for (String input : runner.inputs(submission)) {
+                if (!begin(++number)) {
+                    return;
+                }
+                Turn turn = turn(number, input, each);
+                if (turn == Turn.LEAVE) {
+                    return;
+                }
+                if (turn == Turn.FAILED && Typed.stoppedAfter(input).isEmpty()) {
+                    note(number, input);
+                }
+            }
+        } finally {
+            watch.cancel(false);
+        }
+    }
+
+    private Turn turn(int number, String input, Duration limit) {
+        Optional<Duration> asTyped = Typed.stoppedAfter(input).filter(after -> after.compareTo(limit) < 0);
+        ScheduledFuture<?> watch = asTyped.isPresent()
+                ? in(asTyped.get(), () -> stopAsTyped(number))
+                : in(limit, () -> stop(number, input, limit, 1));
+        Patience patience = startMeasuring();
+        ScheduledFuture<?> looks =
+                clock.scheduleWithFixedDelay(patience::goesOn, CPU_POLL_MILLIS, CPU_POLL_MILLIS, TimeUnit.MILLISECONDS);
+        try {
+            return runner.submit(input);
+        } finally {
+            watch.cancel(false);
+            looks.cancel(false);
+            done();
+        }
+    }
+
+    private ScheduledFuture<?> in(Duration time, Runnable then) {
+        return clock.schedule(then, time.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized boolean begin(int number) {
+        current = number;
+        return !over;
+    }
+
+    private synchronized void done() {
+        current = 0;
+    }
+
+    private synchronized Patience startMeasuring() {
+        Patience now = cpuMeter.get();
+        patience = Optional.of(now);
+        return now;
+    }
+
+    /** As its author has stopped it at the prompt. */
+    private synchronized void stopAsTyped(int number) {
+        if (current == number && !over) {
+            runner.interrupt();
+        }
+    }
+
+    private synchronized void stop(int number, String input, Duration limit, int times) {
+        if (current == number && !over) {
+            Optional<String> starved = starved(limit);
+            if (times < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
+                stretched = stretched.or(() -> starved);
+                ScheduledFuture<?> unused = in(limit, () -> stop(number, input, limit, times + 1));
+                return;
+            }
+            String first = input.lines().findFirst().orElse("");
+            String words = first.length() > MAX_QUOTED_LENGTH ? first.substring(0, MAX_QUOTED_LENGTH) + "…" : first;
+            limitsReached.add("limit: time (stopped after " + limit.toSeconds() * times + " s: " + words + ")");
+            doubt = doubt.or(() -> starved);
+            runner.interrupt();
+        }
+    }
+
+    private synchronized void endLate(String reason) {
+        if (!over) {
+            doubt = doubt.or(() -> stretched).or(() -> starved(limits.whole()));
+            end(reason);
+        }
+    }
+
+    /** Why the running input had too little CPU for that limit, if so. Call it on the clock's thread. */
+    private Optional<String> starved(Duration limit) {
+        return patience.map(Patience::waited).flatMap(waited -> waited.doubt(limit));
+    }
+
+    /** Why a timeout that was reached is inconclusive, if it is. */
+    synchronized Optional<String> doubt() {
+        return doubt;
+    }
+
+    /** Stops what runs, and runs no more; the first reason is kept. */
+    synchronized void end(String reason) {
+        if (!over) {
+            over = true;
+            limitsReached.add(reason);
+            runner.interrupt();
+        }
+    }
+
+    private synchronized void note(int number, String input) {
+        failed.put(number, input);
+    }
+
+    /** The inputs that reported an error, by their number, counted from 1. */
+    synchronized SortedMap<Integer, String> failed() {
+        return new TreeMap<>(failed);
+    }
+
+    /** The limits that stopped an input or the whole submission. */
+    synchronized List<String> limitsReached() {
+        return List.copyOf(limitsReached);
+    }
+}

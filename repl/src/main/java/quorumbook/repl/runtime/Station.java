@@ -1,0 +1,55 @@
+package quorumbook.repl.runtime;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import quorumbook.labs.cluster.Backend;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Run;
+import quorumbook.repl.engine.WarmPool;
+import quorumbook.repl.engine.tools.WarmTools;
+
+/** The cluster and the pre-started JVMs of one prompt, playground or grading job. Its attempts use them in turn. */
+public final class Station implements AutoCloseable {
+    private final Supplier<Backend> backend;
+    private final Run run;
+    private final WarmPool warmPool = WarmPool.of(LearnerArchive.settings());
+    private final WarmTools warmTools = new WarmTools();
+    private Optional<Clusters> clusters = Optional.empty();
+    private boolean closed;
+
+    /** @param backend is called only when servers are needed, because choosing one can take a second */
+    Station(Supplier<Backend> backend, Run run) {
+        this.backend = backend;
+        this.run = run;
+    }
+
+    public synchronized Clusters clusters() {
+        if (closed) {
+            throw new ClusterException("The workbook is closing.");
+        }
+        if (clusters.isEmpty()) {
+            clusters = Optional.of(new Clusters(backend.get(), run));
+        }
+        return clusters.get();
+    }
+
+    /** JVMs for the workers that run the learner's program. */
+    public WarmPool warmPool() {
+        return warmPool;
+    }
+
+    /** The JVM of Kafka's tools. */
+    public WarmTools warmTools() {
+        return warmTools;
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        warmPool.close();
+        warmTools.close();
+        clusters.ifPresent(Clusters::end);
+    }
+}

@@ -1,0 +1,32 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Java that writes files as they are now, to be typed where the {@code folder} is another one. */
+final class FilesInJava {
+    private static final String WRITE = """
+            void write(String name, String... lines) throws Exception {
+                Path file = Path.of(given("folder")).resolve(name);
+                Files.createDirectories(file.getParent());
+                Files.write(file, List.of(lines));
+            }""";
+
+    private FilesInJava() {}
+
+    /** @param files the text of each, by its name below the folder */
+    static List<String> written(Map<String, String> files) {
+        Stream<String> calls = files.entrySet().stream()
+                .map(file -> Stream.concat(
+                                Stream.of(file.getKey()), file.getValue().lines())
+                        .map(FilesInJava::literal)
+                        .collect(Collectors.joining(",\n    ", "write(", ");")));
+        return Stream.concat(Stream.of(WRITE), calls).toList();
+    }
+
+    private static String literal(String line) {
+        return '"' + line.replace("\\", "\\\\").replace("\"", "\\\"").replace("\t", "\\t") + '"';
+    }
+}

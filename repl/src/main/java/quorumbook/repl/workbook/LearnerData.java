@@ -1,0 +1,27 @@
+package quorumbook.repl.workbook;
+
+import java.util.Optional;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.classroom.learner.ClassroomLink;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.page.Screen;
+
+/** Everything that is kept about a learner from lesson to lesson, and the link that shares some of it with a class. */
+record LearnerData(
+        LearnerProgress progress,
+        Solutions solutions,
+        LessonDefinitions definitions,
+        UnfinishedAttempts unfinished,
+        ClassroomLink classroom) {
+    /** @param journal the other files are stored beside it; if empty, everything stays in memory */
+    static LearnerData open(Book book, Optional<Journal> journal, SessionHost host) {
+        Screen screen = host.screen();
+        LearnerProgress progress = LearnerProgress.of(journal, screen);
+        return new LearnerData(
+                progress,
+                Solutions.in(journal.map(each -> each.beside("solutions"))),
+                new LessonDefinitions(journal.map(each -> each.beside("definitions")), host.interpreters(), screen),
+                new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
+                ClassroomSetup.link(book, journal, progress.standing(), screen));
+    }
+}

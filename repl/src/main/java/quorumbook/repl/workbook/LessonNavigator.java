@@ -1,0 +1,207 @@
+package quorumbook.repl.workbook;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.LongSupplier;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.attempt.StartDeclinedException;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+
+/**
+ * Moves between lessons and their steps. Reading never ends an unfinished attempt: that attempt keeps the cluster, and the
+ * session of the lesson on the screen starts only when the learner runs something there and agrees.
+ */
+public final class LessonNavigator {
+    private static final String WELCOME_BACK =
+            "Welcome back. Your names, values and Java definitions are kept. The servers are new and empty, so your"
+                    + " predictions and the values that you read from the servers are gone.";
+
+    private final Book book;
+    private final SessionHost host;
+    private final LearnerData data;
+    private final LongSupplier seeds;
+
+    // The status line and the live page read it from their own threads.
+    private volatile OpenLesson current;
+
+    /** The unfinished attempt that has the cluster while another lesson is on the screen. */
+    private Optional<OpenLesson> suspended = Optional.empty();
+
+    private boolean hasOpened;
+
+    LessonNavigator(Book book, SessionHost host, LearnerData data, LongSupplier seeds) {
+        this.book = book;
+        this.host = host;
+        this.data = data;
+        this.seeds = seeds;
+        this.current =
+                new OpenLesson(book.lesson(book.syllabus().first()), Optional.empty(), 0, 0, host, data, () -> {});
+    }
+
+    OpenLesson current() {
+        return current;
+    }
+
+    /** False if the workbook began in the playground and has not left it. */
+    public boolean hasOpened() {
+        return hasOpened;
+    }
+
+    /** Opens the lesson that was open last, at its step and with its values; the first lesson for a newcomer. */
+    public Page resume() {
+        Standing standing = data.progress().standing();
+        Optional<LessonId> last = standing.latest()
+                .flatMap(LessonId::parse)
+                .filter(book.syllabus().lessons()::contains);
+        if (last.isEmpty()) {
+            return open(book.syllabus().first());
+        }
+        Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
+        Page page = open(last.get(), was.seed(), was.step()).then(offerEarlierInputs());
+        boolean begun = current.session().hasLab()
+                && (was.step() > 0 || data.definitions().areWaiting(last.get()));
+        return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
+    }
+
+    /** Starts a lesson with new values. Unlike {@link #visit}, this ends the current attempt. */
+    public Page open(LessonId id) {
+        return open(id, seeds.getAsLong(), 0);
+    }
+
+    public Page open(LessonId id, long seed, int step) {
+        OpenLesson lesson = create(id, seed, step);
+        lesson.session().start();
+        return show(lesson);
+    }
+
+    /**
+     * Shows a lesson, and keeps an unfinished attempt running.
+     *
+     * @param step if empty, the step at which an unfinished attempt was left, or else the first
+     */
+    public Page visit(LessonId id, OptionalInt step) {
+        Optional<OpenLesson> unfinished =
+                suspended.or(() -> Optional.of(current).filter(OpenLesson::hasUnfinishedWork));
+        if (unfinished.isPresent() && unfinished.get().id().equals(id)) {
+            Reading reading = unfinished.get().reading();
+            reading.turn(step.orElse(suspended.isPresent() ? reading.step() : 0) - reading.step());
+            suspended = Optional.empty();
+            return show(unfinished.get()).then(note("Your attempt is as you left it. /retry starts a new one."));
+        }
+        Optional<Standing.Lesson> earlier = data.unfinished()
+                .of(id)
+                .flatMap(any -> data.progress().standing().lesson(id.toString()));
+        OpenLesson lesson = create(
+                id,
+                earlier.map(Standing.Lesson::seed).orElseGet(seeds::getAsLong),
+                step.orElse(earlier.map(Standing.Lesson::step).orElse(0)));
+        suspended = unfinished;
+        if (suspended.isEmpty()) {
+            lesson.session().start();
+        }
+        return show(lesson)
+                .then(offerEarlierInputs())
+                .then(suspended.map(kept -> note(howToReturn(kept))).orElse(Page.empty()));
+    }
+
+    /** The next step, or the next lesson; empty at the end of the course. */
+    public Optional<Page> next() {
+        return current.reading().turn(1) ? Optional.of(showStep()) : nextLesson();
+    }
+
+    public Optional<Page> nextLesson() {
+        CourseOrderNotes notes =
+                new CourseOrderNotes(book.syllabus(), data.progress().standing());
+        return book.syllabus()
+                .next(current.id())
+                .map(next -> notes.onLeaving(current.id())
+                        .then(notes.onEntering(next))
+                        .then(visit(next, OptionalInt.empty())));
+    }
+
+    /** The previous step, or the previous lesson; empty at the start of the course. */
+    public Optional<Page> back() {
+        return current.reading().turn(-1)
+                ? Optional.of(showStep())
+                : book.syllabus().previous(current.id()).map(id -> visit(id, OptionalInt.empty()));
+    }
+
+    /** Starts the exercise again on a clean cluster, with the same values. */
+    public void reset() {
+        Optional<String> earlier = current.earlierInputs();
+        restart(current.seed());
+        current.setEarlierInputs(earlier);
+    }
+
+    /** Starts it again with new values, and returns the step with those. */
+    public Page retry() {
+        return restart(seeds.getAsLong());
+    }
+
+    private Page restart(long seed) {
+        current.session().lab(); // refuses a lesson without servers
+        Page page = open(current.id(), seed, current.reading().step());
+        data.unfinished().archive(current.id());
+        return page;
+    }
+
+    private OpenLesson create(LessonId id, long seed, int step) {
+        return new OpenLesson(book.lesson(id), book.servers(id), seed, step, host, data, this::endSuspended);
+    }
+
+    private Page show(OpenLesson lesson) {
+        current = lesson;
+        hasOpened = true;
+        data.classroom().progress().opened(lesson.id());
+        lesson.note("opened", Long.toString(lesson.seed()));
+        return showStep();
+    }
+
+    private Page showStep() {
+        current.note("step", Integer.toString(current.reading().step()));
+        return Page.markdown(current.reading().text());
+    }
+
+    private Page offerEarlierInputs() {
+        current.setEarlierInputs(data.unfinished().of(current.id()));
+        return current.earlierInputs().isEmpty()
+                ? Page.empty()
+                : note("You left this exercise unfinished. /restore runs your lines again.");
+    }
+
+    /** A script is told but not asked, since its next line is no answer. */
+    private void endSuspended() {
+        if (suspended.isEmpty()) {
+            return;
+        }
+        OpenLesson lesson = suspended.get();
+        Screen screen = host.screen();
+        screen.show(Page.of(Span.warning(Message.of(
+                "Working here ends your unfinished attempt at {0} and clears its servers. Your lines are saved, and /restore runs them again when you return.",
+                book.syllabus().shortName(lesson.id())))));
+        if (screen.isAttended()
+                && !screen.ask("Continue? [y/N] ").orElse("").strip().matches("(?i)y|yes")) {
+            throw new StartDeclinedException(howToReturn(lesson));
+        }
+        if (!lesson.files().isEmpty()) {
+            data.unfinished().save(lesson.id(), InputReader.write(FilesInJava.written(lesson.files())));
+        }
+        suspended = Optional.empty();
+    }
+
+    private String howToReturn(OpenLesson lesson) {
+        return Message.of(
+                "Your attempt at {0} is still running. /goto {0} returns to it.",
+                book.syllabus().shortName(lesson.id()));
+    }
+
+    private static Page note(String message) {
+        return Page.writing().gap().line(Span.strong(message)).done();
+    }
+}

@@ -1,0 +1,172 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.attempt.SessionListener;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.input.InputReader;
+
+/** A lesson with its reading position and its session. It stores what happens in the session as the learner's data. */
+public final class OpenLesson {
+    private final LearnerData data;
+    private final long seed;
+    private final AttemptSession session;
+    private final Reading reading;
+    private Optional<String> earlierInputs = Optional.empty();
+    private int savedInputs;
+    private int inputsAtPass = -1;
+
+    /** @param beforeStart see {@link SessionListener#beforeStart} */
+    OpenLesson(
+            Lesson lesson,
+            Optional<Lab> lab,
+            long seed,
+            int step,
+            SessionHost host,
+            LearnerData data,
+            Runnable beforeStart) {
+        this.data = data;
+        this.seed = seed;
+        this.session = new AttemptSession(host, lab, seed, new Recorder(beforeStart));
+        this.reading = new Reading(lesson, session.given().values(), step);
+    }
+
+    public LessonId id() {
+        return reading.id();
+    }
+
+    /** The lesson with this attempt's values filled in. */
+    public Lesson content() {
+        return reading.lesson();
+    }
+
+    public Reading reading() {
+        return reading;
+    }
+
+    public AttemptSession session() {
+        return session;
+    }
+
+    long seed() {
+        return seed;
+    }
+
+    /** What {@code /restore} runs: the inputs of an earlier attempt with the same values. */
+    public Optional<String> earlierInputs() {
+        return earlierInputs;
+    }
+
+    void setEarlierInputs(Optional<String> inputs) {
+        earlierInputs = inputs;
+    }
+
+    /** Whether ending the session would lose work that no stored solution has. */
+    boolean hasUnfinishedWork() {
+        int inputs = session.typed().all().size();
+        return session.hasExercise() && inputs != inputsAtPass && (inputs > 0 || !files().isEmpty());
+    }
+
+    /** The files that the exercise judges, which the learner may have written in an editor. */
+    Map<String, String> files() {
+        return session.attemptNow()
+                .map(attempt -> attempt.lab().files(attempt.bench()))
+                .orElse(Map.of());
+    }
+
+    /** This lesson's Java definitions. A started session first gets those of an earlier start. */
+    List<String> definitions() throws InterruptedException {
+        if (session.isStarted() && data.definitions().areWaiting(id())) {
+            session.awaitReady();
+        }
+        return data.definitions().of(id());
+    }
+
+    /** The attempt as a file to hand in. */
+    public String submission() throws InterruptedException {
+        return submission(SubmissionInputs.of(this));
+    }
+
+    private String submission(List<String> inputs) {
+        boolean opened = data.progress().standing().hasOpenedAnswer(id().toString());
+        return Submission.header(id(), session)
+                + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line()
+                + InputReader.write(Submission.lines(inputs, session.given().values()));
+    }
+
+    /** Like {@link #submission()}, but empty if there is nothing to hand in. */
+    public Optional<String> work() throws InterruptedException {
+        List<String> inputs = SubmissionInputs.of(this);
+        return inputs.isEmpty() ? Optional.empty() : Optional.of(submission(inputs));
+    }
+
+    /** Adds an entry about this lesson to the journal. */
+    public void note(String kind, String details) {
+        data.progress().write(kind, id(), details);
+    }
+
+    private final class Recorder implements SessionListener {
+        private final Runnable beforeStart;
+
+        Recorder(Runnable beforeStart) {
+            this.beforeStart = beforeStart;
+        }
+
+        @Override
+        public void beforeStart() {
+            beforeStart.run();
+        }
+
+        @Override
+        public void beforeUse() {
+            data.definitions().restore(id());
+        }
+
+        @Override
+        public void inputRecorded() {
+            data.classroom().progress().typed(id());
+        }
+
+        @Override
+        public void javaEvaluated(String source) {
+            data.definitions().update(id(), source);
+        }
+
+        @Override
+        public void predicted(String question, String answer) {
+            data.classroom().progress().predicted(id(), session.lab(), session.given(), question, answer);
+        }
+
+        @Override
+        public void checked(Report report) {
+            data.progress().checked(id(), report);
+            data.classroom().progress().checked(id(), report);
+            if (report.outcome() == Verdict.Outcome.PASS) {
+                inputsAtPass = session.typed().all().size();
+                data.unfinished().archive(id());
+            }
+        }
+
+        @Override
+        public void inputEnded() {
+            List<Typed> typed = session.typed().all();
+            if (session.hasExercise() && typed.size() != savedInputs) {
+                if (savedInputs == 0) {
+                    data.unfinished().archive(id());
+                }
+                savedInputs = typed.size();
+                data.unfinished().save(id(), InputReader.write(Waits.between(typed)));
+            }
+        }
+    }
+}

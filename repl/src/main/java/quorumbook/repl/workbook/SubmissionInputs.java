@@ -1,0 +1,48 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.input.Language;
+
+/** Chooses the inputs with which a grader can repeat an attempt. */
+final class SubmissionInputs {
+    private static final Pattern GIVEN = Pattern.compile("\\bgiven\\(\"([^\"]*)\"\\)");
+
+    private SubmissionInputs() {}
+
+    /**
+     * What was typed or, where files are judged, Java that writes them. The grader starts without definitions, so this
+     * lesson's come first, with those of other lessons that they use.
+     */
+    static List<String> of(OpenLesson lesson) throws InterruptedException {
+        Map<String, String> files = lesson.files();
+        if (!files.isEmpty()) {
+            return FilesInJava.written(files);
+        }
+        AttemptSession session = lesson.session();
+        List<String> typed = Waits.between(session.typed().all());
+        String java = typed.stream()
+                .filter(input -> Language.of(input) == Language.JAVA)
+                .collect(Collectors.joining("\n"));
+        boolean wantsJava =
+                !java.isEmpty() || (session.hasLab() && session.lab().programs() > 0);
+        // Until the session starts, the interpreter has the definitions of another attempt.
+        if (!wantsJava || !session.isStarted()) {
+            return typed;
+        }
+        String own = String.join("\n", lesson.definitions());
+        Stream<String> before = session.interpreters().definitionsUsedBy(own + "\n" + java).stream()
+                .filter(each -> fits(each, session.given().values()))
+                .filter(each -> typed.stream().noneMatch(input -> LessonDefinitions.isWrittenIn(input, each)));
+        return Stream.concat(before, typed.stream()).toList();
+    }
+
+    /** A definition that asks for a value that is not given here was written for another exercise, and would fail. */
+    private static boolean fits(String definition, Map<String, String> given) {
+        return GIVEN.matcher(definition).results().allMatch(asked -> given.containsKey(asked.group(1)));
+    }
+}

@@ -1,0 +1,128 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import quorumbook.labs.LabId;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.classroom.learner.ClassroomLink;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.runtime.Clusters;
+import quorumbook.repl.runtime.Program;
+
+/** What a learner has at the prompt: the lessons, their stored data, and perhaps a playground. */
+public final class Workbook implements AutoCloseable {
+    private final Program program;
+    private final Book book;
+    private final SessionHost host;
+    private final LearnerData data;
+    private final LessonNavigator navigator;
+
+    // The status line and the live page read it from their own threads.
+    private volatile Optional<Playground> playground = Optional.empty();
+
+    /**
+     * Opens no lesson yet.
+     *
+     * @param journal where progress is stored, if it is
+     * @param seeds the seed of each new attempt
+     * @param clusters is called on a background thread, when a lesson needs servers
+     */
+    public Workbook(
+            Program program,
+            Book book,
+            Screen screen,
+            Optional<Journal> journal,
+            LongSupplier seeds,
+            Supplier<Clusters> clusters) {
+        this.program = program;
+        this.book = book;
+        this.host = new SessionHost(clusters, Interpreters.of(program, screen), screen);
+        this.data = LearnerData.open(book, journal, host);
+        this.navigator = new LessonNavigator(book, host, data, seeds);
+    }
+
+    /** A workbook that stores nothing. */
+    public static Workbook inMemory(Program program, Book book, Screen screen, LongSupplier seeds) {
+        return new Workbook(program, book, screen, Optional.empty(), seeds, program::clusters);
+    }
+
+    public Book book() {
+        return book;
+    }
+
+    public Screen screen() {
+        return host.screen();
+    }
+
+    /** The host of the lessons' sessions. The playground has its own. */
+    public SessionHost host() {
+        return host;
+    }
+
+    public Standing standing() {
+        return data.progress().standing();
+    }
+
+    public Solutions solutions() {
+        return data.solutions();
+    }
+
+    public ClassroomLink classroom() {
+        return data.classroom();
+    }
+
+    public LessonNavigator navigator() {
+        return navigator;
+    }
+
+    public OpenLesson lesson() {
+        return navigator.current();
+    }
+
+    /** The session that input goes to: the playground's, or else the lesson's. */
+    public AttemptSession session() {
+        return playground.map(Playground::session).orElseGet(lesson()::session);
+    }
+
+    /** The id of the playground, or else of the lesson. */
+    public LabId location() {
+        return playground.isPresent() ? Playground.ID : LabId.of(lesson().id().toString());
+    }
+
+    /** The Java definitions of the playground, or else of the lesson. */
+    public List<String> definitions() throws InterruptedException {
+        return playground.isPresent() ? session().interpreters().definitions() : lesson().definitions();
+    }
+
+    public Optional<Playground> playground() {
+        return playground;
+    }
+
+    /** Replaces the playground, if there is one. The lesson's servers keep running. */
+    public void startPlayground(ClusterSpec cluster) {
+        endPlayground();
+        playground = Optional.of(new Playground(program, screen(), cluster));
+    }
+
+    public void endPlayground() {
+        Optional<Playground> open = playground;
+        playground = Optional.empty();
+        open.ifPresent(Playground::close);
+    }
+
+    @Override
+    public void close() {
+        try {
+            endPlayground();
+        } finally {
+            host.close();
+            classroom().close();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package quorumbook.repl.workbook.command;
+
+import java.io.IOException;
+import java.util.Optional;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CheckCommand;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.OpenLesson;
+import quorumbook.repl.workbook.Workbook;
+
+/** {@code /check} at the prompt. It stores a passing attempt, so that it can be handed in from any lesson. */
+final class CheckAndSaveCommand implements CommandHandler<Workbook> {
+    @Override
+    public Reply run(Workbook workbook, Words words) throws Exception {
+        OpenLesson lesson = workbook.lesson();
+        boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
+        Reply reply = new CheckCommand().run(lesson.session(), words);
+        // An exercise that was solved from another program leaves no work here.
+        Optional<String> work = repeats ? Optional.empty() : lesson.work();
+        if (work.isEmpty()) {
+            return reply;
+        }
+        Page page = reply.page().then(GraderLevel.warning(workbook.book(), lesson.id(), work.get()));
+        if (reply.turn() != Turn.DONE) {
+            return Reply.failed(page);
+        }
+        try {
+            workbook.solutions().keep(lesson.id(), work.get());
+        } catch (IOException e) {
+            String message = Message.of(
+                    "Your solution could not be saved ({0}). It stays in memory until you exit; /submit writes it to a file.",
+                    Submission.why(e));
+            workbook.screen().happened(Page.of(Span.warning(message)));
+        }
+        return Reply.done(page);
+    }
+}

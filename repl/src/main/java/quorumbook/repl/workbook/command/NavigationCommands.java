@@ -1,0 +1,77 @@
+package quorumbook.repl.workbook.command;
+
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.LessonNavigator;
+import quorumbook.repl.workbook.Workbook;
+
+/** The commands without arguments that move through the course, start again or leave. */
+final class NavigationCommands {
+    private NavigationCommands() {}
+
+    static Reply next(Workbook workbook) {
+        return Reply.done(workbook.navigator()
+                .next()
+                .orElse(Page.of(Span.good("That was the last lesson. /lessons shows which ones you have solved."))));
+    }
+
+    static Reply back(Workbook workbook) {
+        LessonNavigator navigator = workbook.navigator();
+        if (workbook.playground().isPresent()) {
+            Page left = leavePlayground(workbook);
+            return Reply.done(left.then(
+                    navigator.hasOpened()
+                            ? Page.markdown(workbook.lesson().reading().text())
+                            : navigator.resume()));
+        }
+        return Reply.done(navigator
+                .back()
+                .orElse(Page.of(Span.plain("You are at the start of the course. Type /next to continue."))));
+    }
+
+    static Reply skip(Workbook workbook) {
+        workbook.lesson().note("skipped", "");
+        return Reply.done(workbook.navigator()
+                .nextLesson()
+                .orElse(Page.of(Span.plain("Skipped. That was the last lesson; /lessons shows them all."))));
+    }
+
+    static Reply reset(Workbook workbook) throws InterruptedException {
+        if (workbook.playground().isPresent()) {
+            workbook.playground().orElseThrow().reset();
+            // New servers have new ports.
+            Page addresses = PlayCommand.addresses(workbook.session().attempt().cluster());
+            return Reply.done(Page.of(Span.good("A clean cluster.")).then(addresses));
+        }
+        workbook.navigator().reset();
+        return Reply.done(Page.of(Span.good("The exercise starts again on a clean cluster, with the same values.")));
+    }
+
+    static Reply retry(Workbook workbook) throws InterruptedException {
+        if (workbook.playground().isPresent()) {
+            return reset(workbook);
+        }
+        return Reply.done(workbook.navigator()
+                .retry()
+                .then(Page.of(Span.good("The exercise starts again on a clean cluster, with new values."))));
+    }
+
+    static Reply exit(Workbook workbook) {
+        String message = workbook.navigator().hasOpened()
+                ? Message.of(
+                        "Goodbye. Next time you continue at {0}.",
+                        workbook.lesson().id())
+                : "Goodbye.";
+        return Reply.leave(Page.of(Span.plain(message)));
+    }
+
+    static Page leavePlayground(Workbook workbook) {
+        if (workbook.playground().isEmpty()) {
+            return Page.empty();
+        }
+        workbook.endPlayground();
+        return Page.of(Span.faint("The playground's servers have ended."));
+    }
+}

@@ -1,0 +1,131 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.CommandSet;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.SubmissionCommands;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.RemoteCommands;
+import quorumbook.repl.workbook.Playground;
+import quorumbook.repl.workbook.Workbook;
+
+/** The commands at the prompt: those of a submission, and those that need the workbook. */
+final class PromptCommands implements CommandSet, AutoCloseable {
+    private final Workbook workbook;
+    private final Map<Command, CommandHandler<Workbook>> handlers = new EnumMap<>(Command.class);
+    private final RemoteCommands clicks = new RemoteCommands();
+    private final WebCommand web = new WebCommand(clicks);
+    private final ResetAdvice advice = new ResetAdvice();
+
+    PromptCommands(Workbook workbook) {
+        this.workbook = workbook;
+        SubmissionCommands.HANDLERS.forEach((command, handler) -> handlers.put(command, new OnSession(handler)));
+        handlers.put(Command.NEXT, (any, words) -> NavigationCommands.next(workbook));
+        handlers.put(Command.BACK, (any, words) -> NavigationCommands.back(workbook));
+        handlers.put(Command.SKIP, (any, words) -> NavigationCommands.skip(workbook));
+        handlers.put(Command.RESET, (any, words) -> NavigationCommands.reset(workbook));
+        handlers.put(Command.RETRY, (any, words) -> NavigationCommands.retry(workbook));
+        handlers.put(Command.EXIT, (any, words) -> NavigationCommands.exit(workbook));
+        handlers.put(Command.LESSONS, new LessonsCommand());
+        handlers.put(Command.GOTO, new GotoCommand());
+        handlers.put(Command.SEARCH, new SearchCommand());
+        handlers.put(Command.TASK, new TaskCommand());
+        handlers.put(Command.HINT, new HintCommand());
+        handlers.put(Command.ANSWER, new AnswerCommand());
+        handlers.put(Command.RESTORE, new RestoreCommand());
+        handlers.put(Command.PLAY, new PlayCommand());
+        handlers.put(Command.TIMELINE, new TimelineCommand());
+        handlers.put(Command.PROGRESS, new ProgressCommand());
+        handlers.put(Command.VARS, new VarsCommand());
+        handlers.put(Command.LIST, new ListCommand());
+        handlers.put(Command.EDIT, new EditCommand());
+        handlers.put(Command.OPEN, new OpenCommand());
+        handlers.put(Command.WATCH, new WatchCommand());
+        handlers.put(Command.SAVE, new SaveCommand());
+        handlers.put(Command.SUBMIT, new SubmitCommand());
+        handlers.put(Command.JOIN, new JoinCommand());
+        handlers.put(Command.ASK, new AskCommand());
+        handlers.put(Command.LEAVE, new LeaveCommand());
+        handlers.put(Command.HISTORY, new OnSession(new HistoryCommand()));
+        handlers.put(Command.CHECK, new CheckAndSaveCommand());
+        handlers.put(Command.WEB, web);
+    }
+
+    private record OnSession(CommandHandler<AttemptSession> handler) implements CommandHandler<Workbook> {
+        @Override
+        public Reply run(Workbook workbook, Words words) throws Exception {
+            return handler.run(workbook.session(), words);
+        }
+
+        @Override
+        public List<String> choices(Workbook workbook, Words before) {
+            return handler.choices(workbook.session(), before);
+        }
+    }
+
+    @Override
+    public AttemptSession session() {
+        return workbook.session();
+    }
+
+    @Override
+    public Optional<String> refusal(Command command) {
+        return workbook.playground()
+                .filter(any -> !command.isAllowedInPlayground())
+                .map(any -> "The playground has no exercise. /back goes to your lesson.");
+    }
+
+    @Override
+    public Reply run(Command command, Words words) throws Exception {
+        if (!command.controlsServers()) {
+            return handler(command).run(workbook, words);
+        }
+        workbook.playground().ifPresent(Playground::freePorts);
+        try {
+            return handler(command).run(workbook, words);
+        } finally {
+            workbook.playground().ifPresent(Playground::occupyPorts);
+            advice.serversChanged();
+        }
+    }
+
+    List<String> choices(Command command, Words before) {
+        return handler(command).choices(workbook, before);
+    }
+
+    CommandHandler<Workbook> handler(Command command) {
+        return Objects.requireNonNull(handlers.get(command));
+    }
+
+    /** Present while the live page is open. */
+    Optional<RemoteCommands> clicks() {
+        return web.isOpen() ? Optional.of(clicks) : Optional.empty();
+    }
+
+    @Override
+    public void beforeInput(String input) {
+        clicks.inputStarted(input);
+    }
+
+    @Override
+    public void afterInput() {
+        clicks.inputEnded();
+    }
+
+    @Override
+    public void afterClusterCommand() {
+        advice.show(session());
+    }
+
+    @Override
+    public void close() {
+        web.close();
+    }
+}

@@ -1,0 +1,114 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.HelpCommand;
+import quorumbook.repl.attempt.command.InputDispatcher;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.page.Conversation;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.RemoteCommands;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Status;
+import quorumbook.repl.page.Suggestion;
+import quorumbook.repl.workbook.OpenLesson;
+import quorumbook.repl.workbook.Workbook;
+
+/** Connects a terminal or a piped script to the workbook. Closing it ends the live page. */
+public final class PromptConversation implements Conversation, AutoCloseable {
+    private static final String UNDECODABLE = "That line has bytes that are not text in the terminal's encoding, so it"
+            + " was not run. Set the terminal and LANG to UTF-8.";
+
+    private final Workbook workbook;
+    private final PromptCommands commands;
+    private final InputDispatcher dispatcher;
+
+    public PromptConversation(Workbook workbook) {
+        this.workbook = workbook;
+        this.commands = new PromptCommands(workbook);
+        this.dispatcher = new InputDispatcher(commands);
+    }
+
+    @Override
+    public String prompt() {
+        return workbook.location().name() + "> ";
+    }
+
+    @Override
+    public Optional<String> offered() {
+        return workbook.playground().isPresent()
+                ? Optional.empty()
+                : workbook.lesson().reading().offered();
+    }
+
+    @Override
+    public boolean isUnfinished(String text) {
+        return dispatcher.isUnfinished(text);
+    }
+
+    @Override
+    public List<String> inputs(String text) {
+        return dispatcher.inputs(text);
+    }
+
+    @Override
+    public Turn submitAll(String text) {
+        if (text.indexOf('\uFFFD') >= 0) {
+            workbook.screen().show(Page.of(Span.bad(UNDECODABLE)));
+            return Turn.FAILED;
+        }
+        return runAndAdvanceOffer(text, dispatcher::submitAll);
+    }
+
+    @Override
+    public Turn submit(String input) {
+        return runAndAdvanceOffer(input, dispatcher::submit);
+    }
+
+    private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
+        OpenLesson lesson = workbook.lesson();
+        AttemptSession session = workbook.session();
+        Turn turn = run.apply(text);
+        // An example that never reached its servers is offered again.
+        boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
+        if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {
+            lesson.reading().entered(text.strip());
+        }
+        return turn;
+    }
+
+    @Override
+    public void interrupt() {
+        dispatcher.interrupt();
+    }
+
+    @Override
+    public List<Suggestion> complete(String input, int cursor) {
+        return new Completing(workbook, commands).of(input, cursor, Language.of(input));
+    }
+
+    @Override
+    public Optional<Page> explain(String input, int cursor) {
+        return Language.of(input) == Language.JAVA
+                ? workbook.session().vocabulary().explain(input, cursor)
+                : Command.in(input).map(HelpCommand::page);
+    }
+
+    @Override
+    public Optional<RemoteCommands> remoteCommands() {
+        return commands.clicks();
+    }
+
+    @Override
+    public Status status() {
+        return StatusLine.of(workbook.location().name(), workbook.session());
+    }
+
+    @Override
+    public void close() {
+        commands.close();
+    }
+}

@@ -1,0 +1,36 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import quorumbook.labs.Lab;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.PredictCommand;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Verdicts;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.Workbook;
+
+/** Shows the task again, with its values, the predictions and the last result. It never waits for servers. */
+final class TaskCommand implements CommandHandler<Workbook> {
+    @Override
+    public Reply run(Workbook workbook, Words words) {
+        AttemptSession session = workbook.session();
+        Lab exercise = session.exercise();
+        Page.Writing page = Page.writing().markdown(workbook.lesson().reading().task());
+        if (!session.given().values().isEmpty()) {
+            page.gap().line(Span.title("Your values")).table(List.of(), VarsCommand.rows(session.given()));
+        }
+        if (!exercise.questions().isEmpty()) {
+            page.gap().line(Span.title("Predictions")).page(PredictCommand.questions(session));
+        }
+        page.gap();
+        session.latestReport()
+                .ifPresentOrElse(
+                        report ->
+                                page.line(Span.title("Your last check")).page(Verdicts.brief(report, any -> List.of())),
+                        () -> page.line(Span.plain("You have not checked this attempt yet.")));
+        return Reply.done(page.done());
+    }
+}

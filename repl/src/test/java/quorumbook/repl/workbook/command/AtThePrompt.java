@@ -1,0 +1,39 @@
+package quorumbook.repl.workbook.command;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Workbook;
+
+/** A learner's workbook with the first lesson open, in a folder of its own; no server runs before one is wanted. */
+abstract class AtThePrompt {
+    static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
+
+    @TempDir
+    Path folder;
+
+    final CapturingScreen screen = new CapturingScreen();
+    Program program;
+    Workbook workbook;
+    PromptConversation dialogue;
+
+    @BeforeEach
+    void sitDown() {
+        program = Program.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+        workbook = Workbook.inMemory(program, Book.in(HOME), screen, () -> 1);
+        dialogue = new PromptConversation(workbook);
+        workbook.navigator().open(workbook.book().syllabus().first());
+    }
+
+    @AfterEach
+    void leave() {
+        workbook.close();
+        program.close();
+    }
+}

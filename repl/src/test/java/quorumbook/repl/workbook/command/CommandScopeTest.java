@@ -1,0 +1,38 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.InputDispatcher;
+import quorumbook.repl.attempt.command.SubmissionCommands;
+
+/** Where each command may run. The lists are written out, so that a change of the table cannot go unnoticed. */
+class CommandScopeTest extends AtThePrompt {
+    private static final List<String> SAVED =
+            List.of("predict await start stop kill restart pause resume isolate rejoin wipe java".split(" "));
+    private static final List<String> ALSO_IN_A_SUBMISSION = List.of("check", "cluster", "logs", "help", "exit");
+    private static final List<String> NOT_IN_THE_PLAYGROUND =
+            List.of("check hint answer predict watch save submit skip next task restore".split(" "));
+
+    @ParameterizedTest
+    @EnumSource
+    void eachCommandHasItsScope(Command command) {
+        String word = command.word();
+        boolean inSubmission = SAVED.contains(word) || ALSO_IN_A_SUBMISSION.contains(word);
+
+        InputDispatcher.forSubmission(workbook.session()).submit("/" + word);
+
+        assertThat(screen.text().contains("is not allowed in a submission")).isEqualTo(!inSubmission);
+        assertThat(SubmissionCommands.HANDLERS.containsKey(command)).isEqualTo(inSubmission);
+        assertThat(workbook.session().typed().all()).hasSize(SAVED.contains(word) ? 1 : 0);
+        assertThat(workbook.session().infrastructureFailure()).isEmpty();
+        assertThat(command.isAllowedInPlayground()).isEqualTo(!NOT_IN_THE_PLAYGROUND.contains(word));
+        try (PromptCommands inLesson = new PromptCommands(workbook)) {
+            assertThat(inLesson.refusal(command)).isEmpty();
+            assertThat(inLesson.handler(command)).isNotNull();
+        }
+    }
+}

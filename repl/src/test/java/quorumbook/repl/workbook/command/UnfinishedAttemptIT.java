@@ -1,0 +1,79 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Workbook;
+
+/** Reading another lesson, starting it, or restarting the workbook loses no work. */
+@Tag("smoke")
+class UnfinishedAttemptIT extends AtThePrompt {
+    private CapturingScreen terminal = screen;
+
+    private String restart(String... answers) {
+        workbook.close();
+        terminal = new CapturingScreen(answers);
+        workbook = new Workbook(
+                program,
+                Book.in(HOME),
+                terminal,
+                Optional.of(Journal.at(folder.resolve("data/journal"))),
+                new AtomicLong()::incrementAndGet,
+                program::clusters);
+        dialogue = new PromptConversation(workbook);
+        return workbook.navigator().resume().plainText();
+    }
+
+    private String outputOf(String text) {
+        int before = terminal.text().length();
+        dialogue.submitAll(text);
+        return terminal.text().substring(before);
+    }
+
+    @Test
+    void theAttemptEndsOnlyWhenTheLearnerAgreesAndCanBeRestored() {
+        restart("", "y");
+        outputOf("/goto tree\nzk create -e $root/half built");
+        String root = workbook.session().given().value("root");
+
+        assertThat(outputOf("/back\n/goto acks\n/next\n/task\n/vars\n/goto node-kinds"))
+                .contains("/goto tree returns", "acks-all")
+                .doesNotContain("Working here");
+        assertThat(outputOf("zk create /a\nzk create /b"))
+                .containsOnlyOnce("Working here ends")
+                .doesNotContain("Created");
+        assertThat(outputOf("/goto tree")).contains("as you left it");
+        assertThat(outputOf("zk get $root/half")).contains("built");
+        outputOf("/check");
+        assertThat(outputOf("/task")).contains("Your turn", root, "Your last check", "Not yet.");
+
+        assertThat(outputOf("/goto node-kinds\n/cluster\n/goto tree"))
+                .contains("Working here ends", "/restore runs your lines");
+        assertThat(outputOf("zk ls /\n/restore")).contains("Created " + root + "/half");
+
+        assertThat(restart()).contains("/restore runs your lines");
+        assertThat(outputOf("/restore")).contains("Created " + root + "/half");
+        outputOf("/retry");
+        assertThat(restart()).doesNotContain("/restore");
+        assertThat(folder.resolve("data/unfinished/zookeeper/tree.previous.jsh"))
+                .content()
+                .contains("$root/half");
+    }
+
+    @Test
+    void aScriptIsNotAskedAndASolvedAttemptIsNotKept() {
+        restart();
+        String answer = workbook.book().answer(LessonId.of("zookeeper/tree")).orElseThrow();
+
+        assertThat(outputOf("/goto node-kinds\nzk create /a\n/goto tree\n" + answer + "\n/check"))
+                .contains("Working here ends", "Solved.");
+        assertThat(outputOf("/goto first-steps\n/goto tree")).doesNotContain("still running", "/restore");
+    }
+}
