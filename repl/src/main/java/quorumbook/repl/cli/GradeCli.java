@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.GradeJudging.Judged;
 import quorumbook.repl.cli.terminal.ProgressScreen;
@@ -236,7 +237,7 @@ final class GradeCli implements Callable<Integer> {
         screen.idle();
         Page.Writing page = Page.writing().page(Summary.page(all.results())).gap();
         if (!all.spent().times().isEmpty()) {
-            page.line(Span.faint("Time, that of all who worked side by side added up: " + all.spent() + "."))
+            page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", all.spent())))
                     .gap();
         }
         written.files().forEach(file -> page.line(Span.code(file.toString())));

@@ -132,7 +132,7 @@ final class Submitters {
             if (besideOthers || oneOrMany.isOne(inside) || !oneOrMany.shareAnExercise(visible(inside))) {
                 return false;
             }
-            remarks.add(Names.shown(given.name()) + " is taken for a class. If it is one learner's, add --one.");
+            remarks.add(Names.shown(given.name()) + " was read as a whole class. If it is one learner's, add --one.");
             openEach(given.path(), inside);
             return true;
         } catch (IOException e) {
@@ -254,9 +254,9 @@ final class Submitters {
                     answering.isEmpty() ? "" : Names.shown(answering.get(0).name());
             remarks.add(
                     answering.isEmpty()
-                            ? "%s is taken for a class in which nobody has handed in answers. If it is one learner's, add --one."
+                            ? "%s was read as a whole class, but nobody has handed in answers. If it is one learner's, add --one."
                                     .formatted(Names.shown(given.name()))
-                            : "%s is taken for a class in which only %s has handed in answers. If it is one learner's, add --one; if the class is in %s, give that."
+                            : "%s was read as a whole class, but only %s has handed in answers. If it is one learner's, add --one; if the class is in %s, give that."
                                     .formatted(Names.shown(given.name()), only, only));
             if (besideOthers) {
                 alone.addAll(learners);

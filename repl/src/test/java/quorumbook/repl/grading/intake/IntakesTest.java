@@ -341,8 +341,9 @@ class IntakesTest {
 
         assertThat(Intakes.of(List.of(group.resolve("ana"), group.resolve("ben")), EXERCISES, EXERCISES, NOBODY)
                         .remarks())
-                .containsExactly("ben is taken for a class in which only homework-main has handed in answers. If it is "
-                        + "one learner's, add --one; if the class is in homework-main, give that.");
+                .containsExactly(
+                        "ben was read as a whole class, but only homework-main has handed in answers. If it is "
+                                + "one learner's, add --one; if the class is in homework-main, give that.");
         assertThat(Intakes.ofOneEach(List.of(group.resolve("ana"), group.resolve("ben")), EXERCISES, EXERCISES, NOBODY)
                         .learners())
                 .extracting(Intake::learner)

@@ -212,7 +212,7 @@ class GradeIT {
         GradeProcess graded = grade();
         assertThat(graded.exitCode()).as(graded.said()).isZero();
         assertThat(out().resolve("remarks.txt")).hasContent("""
-                handed in is taken for a class in which nobody has handed in answers. If it is one learner's, add --one.
+                handed in was read as a whole class, but nobody has handed in answers. If it is one learner's, add --one.
                 ana-maria: Nothing was handed in: it has no .jsh or .java file.
                 ana-maria: Handed in as 'ana maria', called ana-maria here.
                 """);
