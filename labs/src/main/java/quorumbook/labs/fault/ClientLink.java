@@ -17,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 
@@ -75,11 +76,11 @@ public final class ClientLink implements AutoCloseable {
 
     /** Hangs up on everybody, and on whoever calls from now on. */
     public Proof cut() {
-        disturb(new Disturbance("cut off from its clients", nothing -> Optional.of("calls were refused")));
+        disturb(new Disturbance(LinkVerb.CUT_FROM_CLIENTS.id(), nothing -> Optional.of("calls were refused")));
         gate.cut();
         int ended = hangUpAll();
         try {
-            return proof("cut off from its clients", ended + " connections ended", refusal());
+            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), ended + " connections ended", refusal());
         } catch (ClusterException e) {
             pass();
             throw e;
@@ -90,9 +91,10 @@ public final class ClientLink implements AutoCloseable {
     public Proof keepOff(long session) {
         requireZooKeeper("sessions of ");
         disturb(new Disturbance(
-                "cut off from a session", done -> Optional.of(done.callsInVain() + " calls for it were in vain")));
+                LinkVerb.CUT_FROM_SESSION.id(),
+                done -> Optional.of(done.callsInVain() + " calls for it were in vain")));
         gate.keepOff(session);
-        return proof("cut off from a session", hangUpAll() + " connections ended");
+        return proof(LinkVerb.CUT_FROM_SESSION.id(), hangUpAll() + " connections ended");
     }
 
     /** How often somebody has called in vain to go on with the session that is kept off now. */
@@ -106,7 +108,7 @@ public final class ClientLink implements AutoCloseable {
                 "held",
                 done -> Optional.of(done.heldFrames() + " frames were held").filter(words -> done.heldFrames() > 0)));
         gate.hold();
-        return proof("held up", open() + " connections of clients are held from now on");
+        return proof(LinkVerb.HELD.id(), open() + " connections of clients are held from now on");
     }
 
     /** Passes each frame so much later, in both directions. */
@@ -116,7 +118,7 @@ public final class ClientLink implements AutoCloseable {
                 done -> Optional.of(done.delayedFrames() + " frames were delayed by " + by.toMillis() + " ms")
                         .filter(words -> done.delayedFrames() > 0)));
         gate.delay(by);
-        return proof("slowed down", open() + " connections of clients are delayed from now on");
+        return proof(LinkVerb.DELAYED.id(), open() + " connections of clients are delayed from now on");
     }
 
     /**
@@ -129,7 +131,7 @@ public final class ClientLink implements AutoCloseable {
         disturb(new Disturbance(
                 "lost", done -> done.losses().stream().findFirst().map(words -> words + "; nobody was told")));
         gate.want(kind, below, Gate.Fate.LOST);
-        return proof("listened to", "the reply to the next " + about(kind, below) + " will be lost");
+        return proof(LinkVerb.INTERCEPTED.id(), "the reply to the next " + about(kind, below) + " will be lost");
     }
 
     /**
@@ -141,7 +143,7 @@ public final class ClientLink implements AutoCloseable {
         requireAskable(kind, below);
         disturb(new Disturbance("lost", done -> done.losses().stream().findFirst()));
         gate.want(kind, below, Gate.Fate.NEVER_ARRIVES);
-        return proof("listened to", "the next " + about(kind, below) + " will be lost");
+        return proof(LinkVerb.INTERCEPTED.id(), "the next " + about(kind, below) + " will be lost");
     }
 
     /**
@@ -155,7 +157,7 @@ public final class ClientLink implements AutoCloseable {
         requireAskable(kind, below);
         disturb(new Disturbance("held", done -> done.heldReply().map(words -> words + "; the answer was held")));
         gate.want(kind, below, Gate.Fate.HELD);
-        return proof("listened to", "the reply to the next " + about(kind, below) + " will be held");
+        return proof(LinkVerb.INTERCEPTED.id(), "the reply to the next " + about(kind, below) + " will be held");
     }
 
     /**
@@ -232,7 +234,7 @@ public final class ClientLink implements AutoCloseable {
         gate.open();
         disturbance = Optional.empty();
         return proof(
-                "reachable as before",
+                LinkVerb.RESTORED.id(),
                 bite.orElseThrow(() -> new ClusterException("Nothing was " + was.words() + " on the way to " + node
                         + ": no client asked it for that meanwhile.")));
     }

@@ -23,6 +23,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Proof;
@@ -55,7 +56,7 @@ final class SessionTheft {
         }
         return new Proof(
                 servers.get(0),
-                "made to forget a session",
+                LinkVerb.SESSION_EXPIRED.id(),
                 Instant.now(),
                 List.of(
                         "a second client took over " + id + " with its password and closed it",

@@ -9,6 +9,7 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Proof;
@@ -22,21 +23,8 @@ final class Scars {
      * Servers get over these once they run again, with the data that they had: what is left of the attempt is in those data,
      * and can be removed. Of anything else that was done to them nobody has shown it.
      */
-    private static final Set<String> GOT_OVER = Set.of(
-            "killed",
-            "stopped",
-            "paused",
-            "started",
-            "restarted",
-            "resumed",
-            // These are done to the way between clients and a server.
-            "cut off from its clients",
-            "cut off from a session",
-            "held up",
-            "slowed down",
-            "listened to",
-            "reachable as before",
-            "made to forget a session");
+    private static final Set<Verb> GOT_OVER =
+            Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED, Verb.STARTED, Verb.RESTARTED, Verb.RESUMED);
 
     private static final Set<Verb> ENDS_AND_STARTS = Set.of(Verb.KILLED, Verb.STOPPED, Verb.STARTED, Verb.RESTARTED);
 
@@ -46,7 +34,7 @@ final class Scars {
     static Optional<String> first(Bench bench) {
         return inborn(bench.cluster().spec())
                 .or(() -> unproved(bench.history()))
-                .or(() -> lasting(bench.history(), proof -> GOT_OVER.contains(proof.verb())))
+                .or(() -> lasting(bench.history(), Scars::isTemporary))
                 .or(() -> down(bench, node -> false));
     }
 
@@ -59,6 +47,11 @@ final class Scars {
                 .or(() -> lasting(
                         bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(Verb.of(proof))))
                 .or(() -> down(bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
+    }
+
+    private static boolean isTemporary(Proof proof) {
+        return GOT_OVER.contains(Verb.of(proof))
+                || LinkVerb.of(proof).filter(LinkVerb::affectsOnlyClients).isPresent();
     }
 
     private static boolean isBroker(NodeId node) {

@@ -19,6 +19,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.Kept;
+import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Proof;
@@ -218,7 +219,7 @@ final class ContainerCluster implements Cluster {
                     Capability.CUT_KAFKA_LINK,
                     "that takes the image of Kafka, which is not here, and a peer");
         }
-        return verb("cut off from " + other, one, rules::mustRun, node -> {
+        return verb(LinkVerb.CUT_FROM_PEER.id() + other, one, rules::mustRun, node -> {
             rules.mustRun(other);
             return ground.cut(one, other);
         });

@@ -23,6 +23,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Kept;
+import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.Progress;
@@ -177,7 +178,7 @@ final class ProcessCluster implements Cluster {
         mustBeIsolable(one, Capability.CUT_ZOOKEEPER_LINK);
         mustBeIsolable(other, Capability.CUT_ZOOKEEPER_LINK);
         return verb(
-                "cut off from " + other,
+                LinkVerb.CUT_FROM_PEER.id() + other,
                 one,
                 rules::mustRun,
                 node -> ground.isolations().cut(one, other));

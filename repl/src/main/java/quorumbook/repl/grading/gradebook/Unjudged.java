@@ -11,18 +11,19 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 
 /** Results that follow from the roster. They are never stored, so they cannot outlive the reason for them. */
 final class Unjudged {
-    private static final String NOTHING = "nothing was handed in";
 
     private Unjudged() {}
 
     static boolean isNothing(AttemptResult result) {
         return result.blame() == Blame.LEARNER
-                && result.trouble().filter(NOTHING::equals).isPresent();
+                && result.trouble()
+                        .filter(AttemptResult.NOTHING_HANDED_IN::equals)
+                        .isPresent();
     }
 
     /** @param like any result of that exercise */
     static AttemptResult nothing(String learner, AttemptResult like) {
-        return result(learner, like, NOTHING, Blame.LEARNER);
+        return result(learner, like, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER);
     }
 
     static AttemptResult open(String learner, AttemptResult like, String why) {

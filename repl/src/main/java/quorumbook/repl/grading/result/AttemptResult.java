@@ -41,6 +41,9 @@ public record AttemptResult(
         List<CheckResult> checks,
         String output,
         boolean again) {
+    /** How the trouble of a missing submission begins. Receipts store it, so it never changes. */
+    public static final String NOTHING_HANDED_IN = "nothing was handed in";
+
     public AttemptResult {
         limits = List.copyOf(limits);
         checks = List.copyOf(checks);

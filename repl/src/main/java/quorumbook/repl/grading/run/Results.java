@@ -22,8 +22,6 @@ import quorumbook.repl.grading.result.Outcome;
 
 /** Writes down, as the one result that all formats are made from, what became of a submission. */
 public final class Results {
-    /** So begins the trouble of whoever has handed in nothing that anybody could know of. */
-    static final String NOTHING = "nothing was handed in";
 
     private final Book book;
     private final Supplier<Engine> engine;
@@ -93,9 +91,10 @@ public final class Results {
         // Only an empty place is charged. What cannot be read may be a right answer, so its points stay open.
         Blame blame = handed.map(each -> each instanceof Handed.Unread ? Blame.INFRASTRUCTURE : Blame.NOBODY)
                 .orElse(Blame.LEARNER);
-        String why = handed.map(each ->
-                        each instanceof Handed.Unopened ? NOTHING + " that can be opened: " + each.why() : each.why())
-                .orElse(NOTHING);
+        String why = handed.map(each -> each instanceof Handed.Unopened
+                        ? AttemptResult.NOTHING_HANDED_IN + " that can be opened: " + each.why()
+                        : each.why())
+                .orElse(AttemptResult.NOTHING_HANDED_IN);
         Paper none = new Paper(learner, exercise, "", "", seed);
         return result(none, Optional.of(why), blame, List.of(), List.of(), "", Duration.ZERO, false);
     }

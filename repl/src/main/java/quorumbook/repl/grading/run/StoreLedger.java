@@ -70,8 +70,9 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
      * counts, as it is kept.
      */
     public AttemptResult keepUnjudged(AttemptResult result) throws IOException {
-        boolean isNothing =
-                result.trouble().filter(why -> why.startsWith(Results.NOTHING)).isPresent();
+        boolean isNothing = result.trouble()
+                .filter(why -> why.startsWith(AttemptResult.NOTHING_HANDED_IN))
+                .isPresent();
         Optional<AttemptResult> earlier =
                 isNothing ? store.judged(result.learner(), result.exercise()) : Optional.empty();
         if (earlier.isPresent()) {

@@ -5,12 +5,20 @@ import java.util.List;
 import java.util.Set;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 
 /** Decides how important each moment of a timeline is, whether or not a check broke there. */
 final class Ranking {
-    private static final Set<String> SERVER_VERBS =
-            Set.of("started", "restarted", "stopped", "killed", "paused", "resumed", "isolated", "rejoined");
+    private static final Set<Verb> SERVER_VERBS = Set.of(
+            Verb.STARTED,
+            Verb.RESTARTED,
+            Verb.STOPPED,
+            Verb.KILLED,
+            Verb.PAUSED,
+            Verb.RESUMED,
+            Verb.ISOLATED,
+            Verb.REJOINED);
     private static final Set<Sign> FAILURES = Set.of(Sign.DOWN, Sign.PAUSED, Sign.ISOLATED, Sign.FAULT);
 
     private final int lastElectionFrom;
@@ -123,7 +131,7 @@ final class Ranking {
 
     private static List<Proof> onServers(List<Proof> proofs) {
         return proofs.stream()
-                .filter(proof -> SERVER_VERBS.contains(proof.verb()))
+                .filter(proof -> SERVER_VERBS.contains(Verb.of(proof)))
                 .toList();
     }
 }

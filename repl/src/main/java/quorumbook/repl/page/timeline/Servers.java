@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
@@ -42,18 +44,18 @@ final class Servers {
 
     private Mark done(Proof proof) {
         follow(proof);
-        Sign sign = sign(proof.verb());
+        Sign sign = sign(proof);
         return Mark.of(
                 Lane.of(proof.node()), sign, proof.node() + " " + proof.verb() + Telling.evidence(List.of(proof)));
     }
 
-    private static Sign sign(String verb) {
-        return switch (verb) {
-            case "started", "restarted", "resumed", "rejoined" -> Sign.STARTS;
-            case "stopped", "killed" -> Sign.DOWN;
-            case "paused" -> Sign.PAUSED;
-            case "isolated" -> Sign.ISOLATED;
-            default -> verb.startsWith("cut off") ? Sign.ISOLATED : Sign.SEEN;
+    private static Sign sign(Proof proof) {
+        return switch (Verb.of(proof)) {
+            case STARTED, RESTARTED, RESUMED, REJOINED -> Sign.STARTS;
+            case STOPPED, KILLED -> Sign.DOWN;
+            case PAUSED -> Sign.PAUSED;
+            case ISOLATED -> Sign.ISOLATED;
+            default -> LinkVerb.of(proof).filter(LinkVerb::isCut).isPresent() ? Sign.ISOLATED : Sign.SEEN;
         };
     }
 
@@ -61,11 +63,11 @@ final class Servers {
     void follow(Proof proof) {
         Lane lane = Lane.of(proof.node());
         proofs.put(proof.node(), proof);
-        switch (proof.verb()) {
-            case "started", "restarted", "resumed", "rejoined" -> become(proof.node(), State.RUNS);
-            case "stopped", "killed" -> become(proof.node(), State.DOWN);
-            case "paused" -> become(proof.node(), State.PAUSED);
-            case "isolated" -> become(proof.node(), State.ISOLATED);
+        switch (Verb.of(proof)) {
+            case STARTED, RESTARTED, RESUMED, REJOINED -> become(proof.node(), State.RUNS);
+            case STOPPED, KILLED -> become(proof.node(), State.DOWN);
+            case PAUSED -> become(proof.node(), State.PAUSED);
+            case ISOLATED -> become(proof.node(), State.ISOLATED);
             default -> stretches.touch(lane);
         }
     }
@@ -140,13 +142,13 @@ final class Servers {
         if (last == null || Duration.between(last.at(), at).compareTo(ONE_LOOK) > 0) {
             return false;
         }
-        return switch (last.verb()) {
-            case "started", "restarted" -> sight.role() == Role.DOWN;
-            case "stopped", "killed" -> sight.role() != Role.DOWN;
-            case "paused" -> sight.condition() != Condition.PAUSED;
-            case "resumed" -> sight.condition() == Condition.PAUSED;
-            case "isolated" -> sight.condition() != Condition.ISOLATED;
-            case "rejoined" -> sight.condition() == Condition.ISOLATED;
+        return switch (Verb.of(last)) {
+            case STARTED, RESTARTED -> sight.role() == Role.DOWN;
+            case STOPPED, KILLED -> sight.role() != Role.DOWN;
+            case PAUSED -> sight.condition() != Condition.PAUSED;
+            case RESUMED -> sight.condition() == Condition.PAUSED;
+            case ISOLATED -> sight.condition() != Condition.ISOLATED;
+            case REJOINED -> sight.condition() == Condition.ISOLATED;
             default -> false;
         };
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.invariant.SentRecords;
@@ -15,15 +16,15 @@ import quorumbook.labs.history.invariant.SentRecords;
 /** Goes through events in the order of time, and tells each of them in a moment. */
 final class Telling {
     /** For each verb of a proof, the verbs whose effect it ends. */
-    private static final Map<String, Set<String>> UNDOES = Map.of(
-            "started",
-            Set.of("killed", "stopped", "paused"),
-            "restarted",
-            Set.of("paused"),
-            "resumed",
-            Set.of("paused"),
-            "rejoined",
-            Set.of("isolated"));
+    private static final Map<Verb, Set<Verb>> UNDOES = Map.of(
+            Verb.STARTED,
+            Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED),
+            Verb.RESTARTED,
+            Set.of(Verb.PAUSED),
+            Verb.RESUMED,
+            Set.of(Verb.PAUSED),
+            Verb.REJOINED,
+            Set.of(Verb.ISOLATED));
 
     private final History history;
     private final List<Break> breaks;
@@ -141,12 +142,12 @@ final class Telling {
 
     /** A lab may leave a server crashed or paused for the learner to bring back. The history then has no healing. */
     private void endFaultsUndoneBy(Proof done) {
-        Set<String> undone = UNDOES.getOrDefault(done.verb(), Set.of());
+        Set<Verb> undone = UNDOES.getOrDefault(Verb.of(done), Set.of());
         for (String fault : List.copyOf(open.keySet())) {
             List<Proof> causes = proofs.getOrDefault(fault, List.of());
             if (!causes.isEmpty()
                     && causes.stream()
-                            .allMatch(cause -> cause.node().equals(done.node()) && undone.contains(cause.verb()))) {
+                            .allMatch(cause -> cause.node().equals(done.node()) && undone.contains(Verb.of(cause)))) {
                 end(fault);
             }
         }
