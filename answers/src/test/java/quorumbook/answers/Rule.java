@@ -171,6 +171,9 @@ enum Rule {
             noClasses()
                     .that()
                     .resideOutsideOfPackage("quorumbook.repl.cli.terminal..")
+                    // uses only the table of character widths
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.page.look.Columns")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("org.jline.."),

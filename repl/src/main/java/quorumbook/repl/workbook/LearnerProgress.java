@@ -35,8 +35,8 @@ final class LearnerProgress {
             return new LearnerProgress(
                     journal, screen, Standing.of(journal.get().read()));
         } catch (IOException e) {
-            screen.show(Page.of(Span.warning(
-                    Message.of("Your progress cannot be read ({0}); starting without it.", e.getMessage()))));
+            screen.show(Page.of(Span.warning(Message.of(
+                    "Your progress cannot be read ({0}); starting without it.", String.valueOf(e.getMessage())))));
             return new LearnerProgress(Optional.empty(), screen, Standing.of(java.util.List.of()));
         }
     }
@@ -55,7 +55,8 @@ final class LearnerProgress {
             Histories.in(journal.get().beside("attempts")).keep(report);
         } catch (IOException e) {
             screen.happened(Page.of(Span.warning(Message.of(
-                    "This check's history could not be saved ({0}). The result still counts.", e.getMessage()))));
+                    "This check's history could not be saved ({0}). The result still counts.",
+                    String.valueOf(e.getMessage())))));
         }
     }
 
@@ -80,7 +81,7 @@ final class LearnerProgress {
             if (!troubled) {
                 screen.happened(Page.of(Span.warning(Message.of(
                         "Your progress cannot be written ({0}). You can continue, and it will be saved as soon as possible. If you exit before that, the unsaved progress is lost.",
-                        e.getMessage()))));
+                        String.valueOf(e.getMessage())))));
             }
             troubled = true;
         }

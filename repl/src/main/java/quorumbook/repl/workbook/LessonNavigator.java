@@ -8,7 +8,6 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -102,6 +101,7 @@ public final class LessonNavigator {
                 earlier.map(Standing.Lesson::seed).orElseGet(seeds::getAsLong),
                 step.orElse(earlier.map(Standing.Lesson::step).orElse(0)));
         suspended = unfinished;
+        suspended.ifPresent(OpenLesson::saveFiles);
         if (suspended.isEmpty()) {
             lesson.session().start();
         }
@@ -189,9 +189,7 @@ public final class LessonNavigator {
                 && !screen.ask("Continue? [y/N] ").orElse("").strip().matches("(?i)y|yes")) {
             throw new StartDeclinedException(howToReturn(lesson));
         }
-        if (!lesson.files().isEmpty()) {
-            data.unfinished().save(lesson.id(), InputReader.write(FilesInJava.written(lesson.files())));
-        }
+        lesson.saveFiles();
         suspended = Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
@@ -74,7 +75,26 @@ public final class OpenLesson {
     /** Whether ending the session would lose work that no stored solution has. */
     boolean hasUnfinishedWork() {
         int inputs = session.typed().all().size();
-        return session.hasExercise() && inputs != inputsAtPass && (inputs > 0 || !files().isEmpty());
+        return session.hasExercise()
+                && inputs != inputsAtPass
+                && (inputs > 0 || !readableFiles().isEmpty());
+    }
+
+    /** A new attempt begins with an empty folder, so {@code /restore} needs Java that writes the files again. */
+    void saveFiles() {
+        Map<String, String> files = readableFiles();
+        if (!files.isEmpty()) {
+            data.unfinished().save(id(), InputReader.write(FilesInJava.written(files)));
+        }
+    }
+
+    /** An unreadable folder must not keep the learner in this lesson. It stays on the disk. */
+    private Map<String, String> readableFiles() {
+        try {
+            return files();
+        } catch (ClusterException unreadable) {
+            return Map.of();
+        }
     }
 
     /** The files that the exercise judges, which the learner may have written in an editor. */

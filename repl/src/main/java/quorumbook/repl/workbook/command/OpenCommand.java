@@ -24,7 +24,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         } catch (NoSuchFileException e) {
             return Reply.refused(Message.of("There is no file {0}.", file));
         } catch (IOException e) {
-            return Reply.refused(Message.of("Cannot read {0} ({1}).", file, e.getMessage()));
+            return Reply.refused(Message.of("Cannot read {0} ({1}).", file, String.valueOf(e.getMessage())));
         }
     }
 }

@@ -26,6 +26,9 @@ final class PromptCommands implements CommandSet, AutoCloseable {
 
     PromptCommands(Workbook workbook) {
         this.workbook = workbook;
+    }
+
+    private void registerHandlers() {
         SubmissionCommands.HANDLERS.forEach((command, handler) -> handlers.put(command, new OnSession(handler)));
         handlers.put(Command.NEXT, (any, words) -> NavigationCommands.next(workbook));
         handlers.put(Command.BACK, (any, words) -> NavigationCommands.back(workbook));
@@ -100,7 +103,11 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         return handler(command).choices(workbook, before);
     }
 
-    CommandHandler<Workbook> handler(Command command) {
+    /** The handlers are created at first use, because loading their classes would delay the first prompt. */
+    synchronized CommandHandler<Workbook> handler(Command command) {
+        if (handlers.isEmpty()) {
+            registerHandlers();
+        }
         return Objects.requireNonNull(handlers.get(command));
     }
 

@@ -59,7 +59,8 @@ final class TimelineCommand implements CommandHandler<Workbook> {
         try {
             Files.writeString(file, html, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            return Reply.refused(Message.of("Cannot write {0} ({1}). Name another file.", file, e.getMessage()));
+            return Reply.refused(
+                    Message.of("Cannot write {0} ({1}). Name another file.", file, String.valueOf(e.getMessage())));
         }
         return Reply.done(Page.of(
                 Span.good("Wrote "),

@@ -2,10 +2,14 @@ package quorumbook.repl.workbook.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.page.CapturingScreen;
@@ -75,5 +79,24 @@ class UnfinishedAttemptIT extends AtThePrompt {
         assertThat(outputOf("/goto node-kinds\nzk create /a\n/goto tree\n" + answer + "\n/check"))
                 .contains("Working here ends", "Solved.");
         assertThat(outputOf("/goto first-steps\n/goto tree")).doesNotContain("still running", "/restore");
+    }
+
+    @Test
+    void filesFromAnEditorAreFoundAgain() throws Exception {
+        restart();
+        workbook.navigator().open(LessonId.of("zookeeper/install"), System.nanoTime(), 0);
+        Path own = Path.of(workbook.session().attempt().given().value("folder"));
+        Files.writeString(Files.createDirectories(own.resolve("zk1")).resolve("zoo.cfg"), "tickTime=400");
+        assertThat(outputOf("/goto first-steps")).contains("still running");
+
+        restart();
+        outputOf("/goto install\n/restore");
+        Attempt again = workbook.session().attempt();
+        try {
+            assertThat(workbook.lesson().submission()).contains("tickTime=400");
+        } finally {
+            Folders.delete(own.resolveSibling(own.getFileName() + "-before"));
+            again.clear();
+        }
     }
 }
