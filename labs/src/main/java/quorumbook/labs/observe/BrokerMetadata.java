@@ -1,42 +1,42 @@
 package quorumbook.labs.observe;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.observe.wire.BrokerConnection;
 
-/**
- * The partitions of all topics except Kafka's own, as one chosen broker knows them. An admin client picks the broker itself, and
- * waits for its whole request timeout if it picks a paused one.
- */
+/** The leader, replicas and ISR of partitions, in the order of topic and partition. */
 public record BrokerMetadata(List<Partition> partitions) {
     /** Brokers from 3.0 to 4.x understand it. */
     private static final short VERSION = 11;
+
+    private static final int UNKNOWN_EPOCH = -1;
 
     /** Brokers are given by their {@code node.id}. */
     public record Partition(
             TopicPartition id, OptionalInt leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr) {}
 
+    /**
+     * All topics except Kafka's own, as one chosen broker knows them. An admin client picks the broker itself, and waits for its
+     * whole request timeout if it picks a paused one.
+     */
     public static BrokerMetadata of(Endpoint broker, Duration timeout) throws IOException {
-        try (Socket socket = new Socket()) {
-            int millis = (int) timeout.toMillis();
-            socket.connect(new InetSocketAddress(broker.host(), broker.port()), millis);
-            socket.setSoTimeout(millis);
-            MetadataResponse response = (MetadataResponse) ReplicaOffsets.asked(
-                    socket,
-                    ApiKeys.METADATA,
-                    MetadataRequest.Builder.allTopics().build(VERSION));
+        try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), timeout)) {
+            MetadataResponse response = (MetadataResponse)
+                    connection.send(MetadataRequest.Builder.allTopics().build(VERSION));
             return new BrokerMetadata(response.topicMetadata().stream()
                     .filter(topic -> !topic.isInternal())
                     .flatMap(topic -> topic.partitionMetadata().stream())
@@ -45,11 +45,29 @@ public record BrokerMetadata(List<Partition> partitions) {
                     .map(each -> new Partition(
                             each.topicPartition,
                             each.leaderId.map(OptionalInt::of).orElse(OptionalInt.empty()),
-                            each.leaderEpoch.orElse(-1),
+                            each.leaderEpoch.orElse(UNKNOWN_EPOCH),
                             each.replicaIds,
                             each.inSyncReplicaIds))
                     .toList());
         }
+    }
+
+    /** From an admin client's descriptions, which have no leader epochs. */
+    public static BrokerMetadata from(Collection<TopicDescription> topics) {
+        return new BrokerMetadata(topics.stream()
+                .sorted(Comparator.comparing(TopicDescription::name))
+                .flatMap(topic -> topic.partitions().stream().map(info -> partition(topic.name(), info)))
+                .toList());
+    }
+
+    private static Partition partition(String topic, TopicPartitionInfo info) {
+        Node leader = info.leader();
+        return new Partition(
+                new TopicPartition(topic, info.partition()),
+                leader == null || leader.isEmpty() ? OptionalInt.empty() : OptionalInt.of(leader.id()),
+                UNKNOWN_EPOCH,
+                info.replicas().stream().map(Node::id).toList(),
+                info.isr().stream().map(Node::id).toList());
     }
 
     public BrokerMetadata only(TopicPartition id) {
@@ -59,13 +77,17 @@ public record BrokerMetadata(List<Partition> partitions) {
 
     /** Adds the offsets of the replicas on these brokers, which are given by {@code node.id}. */
     public List<PartitionSight> withOffsets(Map<Integer, Endpoint> brokers, Duration timeout) {
+        return withOffsets(brokers, timeout, ReplicaOffsets.FetchAt.LOG_START);
+    }
+
+    List<PartitionSight> withOffsets(Map<Integer, Endpoint> brokers, Duration timeout, ReplicaOffsets.FetchAt fetchAt) {
         Map<Integer, Map<TopicPartition, ReplicaOffsets>> offsets = new HashMap<>();
         brokers.forEach((broker, endpoint) -> {
             List<TopicPartition> held = partitions.stream()
                     .filter(each -> each.replicas().contains(broker))
                     .map(Partition::id)
                     .toList();
-            offsets.put(broker, held.isEmpty() ? Map.of() : ReplicaOffsets.of(endpoint, held, timeout));
+            offsets.put(broker, held.isEmpty() ? Map.of() : ReplicaOffsets.of(endpoint, held, timeout, fetchAt));
         });
         List<PartitionSight> sights = new ArrayList<>();
         for (Partition each : partitions) {

@@ -1,11 +1,6 @@
 package quorumbook.labs.observe;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,17 +15,14 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.observe.wire.BrokerConnection;
 
 /**
  * The offsets of one replica, from its own broker. The admin client only asks leaders, and only up to the high watermark; so
@@ -45,40 +37,33 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
     private static final short LIST_OFFSETS = 7;
     private static final short FETCH = 12;
 
-    /** Of each of the partitions, of which the broker holds a copy; empty if it does not answer in time. */
-    static Map<TopicPartition, ReplicaOffsets> of(Endpoint broker, List<TopicPartition> partitions, Duration patience) {
-        return of(broker, partitions, patience, FetchAt.LOG_START);
-    }
-
     /** Where the fetch that asks for the high watermark begins. At the log's end it returns no records. */
     enum FetchAt {
         LOG_START,
         LOG_END
     }
 
+    /** The offsets of these partitions on that broker; empty if it does not answer in time. */
     static Map<TopicPartition, ReplicaOffsets> of(
             Endpoint broker, List<TopicPartition> partitions, Duration patience, FetchAt fetchAt) {
-        try (Socket socket = new Socket()) {
-            int millis = (int) patience.toMillis();
-            socket.connect(new InetSocketAddress(broker.host(), broker.port()), millis);
-            socket.setSoTimeout(millis);
-            Map<TopicPartition, Long> starts = offsets(socket, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
-            Map<TopicPartition, Long> ends = offsets(socket, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
-            Map<TopicPartition, Long> marks = highWatermarks(socket, fetchAt == FetchAt.LOG_END ? ends : starts);
+        try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), patience)) {
+            Map<TopicPartition, Long> starts = offsets(connection, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+            Map<TopicPartition, Long> ends = offsets(connection, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+            Map<TopicPartition, Long> marks = highWatermarks(connection, fetchAt == FetchAt.LOG_END ? ends : starts);
             return partitions.stream()
                     .collect(Collectors.toMap(
                             partition -> partition,
                             partition -> new ReplicaOffsets(
-                                    PartitionLook.known(ends.getOrDefault(partition, -1L)),
-                                    PartitionLook.known(marks.getOrDefault(partition, -1L)))));
+                                    known(ends.getOrDefault(partition, -1L)),
+                                    known(marks.getOrDefault(partition, -1L)))));
         } catch (IOException e) {
             LOG.debug("{} does not tell its offsets", broker, e);
             return Map.of();
         }
     }
 
-    private static Map<TopicPartition, Long> offsets(Socket socket, List<TopicPartition> partitions, long timestamp)
-            throws IOException {
+    private static Map<TopicPartition, Long> offsets(
+            BrokerConnection connection, List<TopicPartition> partitions, long timestamp) throws IOException {
         Map<String, List<TopicPartition>> byTopic =
                 partitions.stream().collect(Collectors.groupingBy(TopicPartition::topic));
         List<ListOffsetsTopic> topics = byTopic.entrySet().stream()
@@ -90,9 +75,7 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
                                         .setTimestamp(timestamp))
                                 .toList()))
                 .toList();
-        ListOffsetsResponse answer = (ListOffsetsResponse) asked(
-                socket,
-                ApiKeys.LIST_OFFSETS,
+        ListOffsetsResponse answer = (ListOffsetsResponse) connection.send(
                 ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS, ListOffsetsRequest.DEBUGGING_REPLICA_ID)
                         .setTargetTimes(topics)
                         .build(LIST_OFFSETS));
@@ -106,17 +89,14 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
         return offsets;
     }
 
-    private static Map<TopicPartition, Long> highWatermarks(Socket socket, Map<TopicPartition, Long> starts)
-            throws IOException {
+    private static Map<TopicPartition, Long> highWatermarks(
+            BrokerConnection connection, Map<TopicPartition, Long> starts) throws IOException {
         Map<TopicPartition, FetchRequest.PartitionData> wanted = new LinkedHashMap<>();
         starts.forEach((partition, start) ->
                 wanted.put(partition, new FetchRequest.PartitionData(Uuid.ZERO_UUID, start, -1, 1, Optional.empty())));
-        FetchResponse answer = (FetchResponse) asked(
-                socket,
-                ApiKeys.FETCH,
-                FetchRequest.Builder.forConsumer(FETCH, 0, 0, wanted)
-                        .setMaxBytes(1)
-                        .build(FETCH));
+        FetchResponse answer = (FetchResponse) connection.send(FetchRequest.Builder.forConsumer(FETCH, 0, 0, wanted)
+                .setMaxBytes(1)
+                .build(FETCH));
         Map<TopicPartition, Long> marks = new HashMap<>();
         for (FetchResponseData.FetchableTopicResponse topic : answer.data().responses()) {
             topic.partitions().stream()
@@ -127,16 +107,7 @@ record ReplicaOffsets(OptionalLong logEnd, OptionalLong highWatermark) {
         return marks;
     }
 
-    static AbstractResponse asked(Socket socket, ApiKeys what, AbstractRequest request) throws IOException {
-        RequestHeader header = new RequestHeader(what, request.version(), "quorumbook-cluster", what.id);
-        ByteBuffer bytes = request.serializeWithHeader(header);
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        out.writeInt(bytes.remaining());
-        out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-        out.flush();
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        byte[] answer = new byte[in.readInt()];
-        in.readFully(answer);
-        return AbstractResponse.parseResponse(ByteBuffer.wrap(answer), header);
+    private static OptionalLong known(long offset) {
+        return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 }

@@ -3,11 +3,12 @@ package quorumbook.labs.probe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
-import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
@@ -15,11 +16,10 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.BrokerMetadata;
 
 /** Reads where the replicas of topics are, which of them are in sync, and which brokers run. */
 public record ReplicaProbe(Bench bench) {
-    private static final int UNKNOWN_EPOCH = -1;
-
     /** The brokers that do not run, or are paused or isolated. */
     public List<NodeId> brokersDown() {
         return bench.cluster().spec().nodes().stream()
@@ -32,9 +32,10 @@ public record ReplicaProbe(Bench bench) {
     /** Empty if there is no such topic. */
     public List<Event.PartitionSeen> partitions(String topic) throws ExecutionException, InterruptedException {
         try {
-            return bench.admin().describeTopics(List.of(topic)).allTopicNames().get().values().stream()
-                    .flatMap(described -> described.partitions().stream())
-                    .map(info -> partition(topic, info))
+            Map<String, TopicDescription> described =
+                    bench.admin().describeTopics(List.of(topic)).allTopicNames().get();
+            return BrokerMetadata.from(described.values()).partitions().stream()
+                    .map(this::event)
                     .toList();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof org.apache.kafka.common.errors.UnknownTopicOrPartitionException) {
@@ -44,17 +45,19 @@ public record ReplicaProbe(Bench bench) {
         }
     }
 
-    private Event.PartitionSeen partition(String topic, TopicPartitionInfo info) {
-        List<Integer> isr = info.isr().stream().map(node -> node.id()).toList();
-        OptionalInt leader = info.leader() == null || info.leader().isEmpty()
-                ? OptionalInt.empty()
-                : OptionalInt.of(info.leader().id());
-        List<Event.Replica> replicas = info.replicas().stream()
-                .map(node -> new Event.Replica(
-                        node.id(), isr.contains(node.id()), OptionalLong.empty(), OptionalLong.empty()))
+    private Event.PartitionSeen event(BrokerMetadata.Partition partition) {
+        List<Event.Replica> replicas = partition.replicas().stream()
+                .map(broker -> new Event.Replica(
+                        broker, partition.isr().contains(broker), OptionalLong.empty(), OptionalLong.empty()))
                 .toList();
+        TopicPartition id = partition.id();
         return new Event.PartitionSeen(
-                bench.clock().instant(), topic, info.partition(), leader, UNKNOWN_EPOCH, replicas);
+                bench.clock().instant(),
+                id.topic(),
+                id.partition(),
+                partition.leader(),
+                partition.leaderEpoch(),
+                replicas);
     }
 
     /**
