@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,10 +44,8 @@ final class Classroom50 implements Format {
     private static ObjectNode result(List<Scored> results) {
         ObjectNode root = JsonText.object()
                 .put("schema", "classroom50/result/v1")
-                .put("score", hundredths(Sums.of(results, each -> each.points().earned())))
-                .put(
-                        "max-score",
-                        hundredths(Sums.of(results, each -> each.points().max())));
+                .put("score", hundredths(Score.sum(results).earned()))
+                .put("max-score", hundredths(Score.sum(results).max()));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
             for (Row row : Row.of(each)) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -60,9 +61,7 @@ final class GitHubClassroom implements Format {
         boolean open = results.stream().anyMatch(Scored::isForAPerson);
         root.put("status", open ? "error" : status(results));
         // Of zero points the reporter tells Classroom nothing: what it knows already stands.
-        root.put(
-                "max_score",
-                open ? BigDecimal.ZERO : Sums.of(results, each -> each.points().max()));
+        root.put("max_score", open ? BigDecimal.ZERO : Score.sum(results).max());
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
             // A run is timed as a whole; no reader adds these up.

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
@@ -63,15 +64,15 @@ final class GradebookCsv implements Format {
                     .collect(Collectors.toMap(each -> each.result().exercise(), each -> each, (one, other) -> other));
             List<String> cells = new ArrayList<>(List.of(learner.getKey()));
             exercises.forEach(exercise -> cells.add(own.containsKey(exercise) ? points(own.get(exercise)) : ""));
-            List<Scored> all = List.copyOf(own.values());
+            Score total = Score.sum(List.copyOf(own.values()));
             List<String> open = own.values().stream()
                     .filter(Scored::isForAPerson)
                     .map(each -> each.result().exercise())
                     .sorted()
                     .toList();
-            cells.add(open.isEmpty() ? plain(Sums.of(all, each -> each.points().earned())) : "");
-            cells.add(plain(Sums.of(all, each -> each.points().max())));
-            cells.add(plain(Sums.of(all, each -> each.points().open())));
+            cells.add(open.isEmpty() ? plain(total.earned()) : "");
+            cells.add(plain(total.max()));
+            cells.add(plain(total.open()));
             cells.add(String.join(" ", open));
             line(table, cells);
         }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -59,8 +60,8 @@ final class Gradescope implements Format {
         root.put("visibility", "visible").put("stdout_visibility", "hidden");
         root.set("tests", tests);
         root.putObject("extra_data")
-                .put("max", Sums.of(results, each -> each.points().max()))
-                .put("open", Sums.of(results, each -> each.points().open()))
+                .put("max", Score.sum(results).max())
+                .put("open", Score.sum(results).open())
                 .put("for_a_person", open);
         return root;
     }

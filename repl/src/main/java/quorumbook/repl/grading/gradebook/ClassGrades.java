@@ -10,6 +10,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** The points of a class: a row for each student of the roster, and for each other learner. */
@@ -46,12 +47,12 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
 
     /** What these exercises are worth together. */
     BigDecimal max(List<String> exercises) {
-        return exercises.stream()
+        List<Scored> oneOfEach = exercises.stream()
                 .flatMap(exercise -> entries.stream()
                         .flatMap(entry -> entry.of(List.of(exercise)))
                         .limit(1))
-                .map(each -> each.points().max())
-                .reduce(BigDecimal.ZERO.setScale(2), BigDecimal::add);
+                .toList();
+        return Score.sum(oneOfEach).max();
     }
 
     boolean isUnmatched(Entry entry) {

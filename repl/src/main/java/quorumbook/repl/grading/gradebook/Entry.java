@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /**
@@ -32,9 +33,9 @@ public record Entry(
 
     /** The sum over these exercises; empty if a part of it is open, or if none of them has a result. */
     Optional<BigDecimal> points(List<String> exercises) {
-        return of(exercises).anyMatch(Scored::isForAPerson)
-                ? Optional.empty()
-                : of(exercises).map(each -> each.points().earned()).reduce(BigDecimal::add);
+        List<Scored> own = of(exercises).toList();
+        Score total = Score.sum(own);
+        return own.isEmpty() || total.isForAPerson() ? Optional.empty() : Optional.of(total.earned());
     }
 
     /** The same, but also empty without a submission: the download may be partial, and an import cannot be undone. */

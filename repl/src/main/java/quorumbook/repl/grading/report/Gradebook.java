@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** Who handed in what, and how it stands: learners by name, exercises in the order of the course. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** What one learner's submissions came to, exercise by exercise; names no wrong answer, for the learner may read it. */

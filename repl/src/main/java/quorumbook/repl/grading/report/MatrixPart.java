@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** The table of learners and exercises: its head and its names stay while it scrolls. */

@@ -1,23 +1,22 @@
-package quorumbook.repl.grading.report;
+package quorumbook.repl.grading.rubric;
 
 import java.math.BigDecimal;
 import java.util.List;
-import quorumbook.repl.grading.rubric.Scored;
 
 /**
- * What one result or several are worth, as the other formats count it. Where a person has to look first, no page shows a
- * plain number: anybody would take it for the last word.
+ * The points of one result, or the total of several. While a part is open, no text shows a plain number, which a reader
+ * would take as final.
  */
-record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean isForAPerson) {
+public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean isForAPerson) {
     private static final Score NOTHING =
             new Score(BigDecimal.ZERO.setScale(2), BigDecimal.ZERO.setScale(2), BigDecimal.ZERO.setScale(2), false);
 
-    static Score of(Scored each) {
+    public static Score of(Scored each) {
         return new Score(
                 each.points().earned(), each.points().max(), each.points().open(), each.isForAPerson());
     }
 
-    static Score sum(List<Scored> results) {
+    public static Score sum(List<Scored> results) {
         return results.stream().map(Score::of).reduce(NOTHING, Score::and);
     }
 
@@ -27,23 +26,23 @@ record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean isForAP
     }
 
     /** Such as {@code 6.67}. */
-    String shortly() {
+    public String shortly() {
         return isForAPerson ? "open" : plain(earned);
     }
 
     /** Such as {@code 6.67/10}. */
-    String share() {
+    public String share() {
         return isForAPerson ? "open" : plain(earned) + "/" + plain(max);
     }
 
-    String sentence() {
+    public String sentence() {
         String points = earned.toPlainString() + " of " + max.toPlainString() + " points";
         String stillOpen = open.signum() > 0 ? ", " + open.toPlainString() + " open" : "";
         return isForAPerson ? points + " so far" + stillOpen + ": a person has to look" : points;
     }
 
     /** Without zeros at its end. */
-    static String plain(BigDecimal number) {
+    public static String plain(BigDecimal number) {
         return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
     }
 }
