@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.HistoryFile;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 
 /** A teacher's way from {@code new} to grades, in a folder outside the checkout. */
 @Tag("smoke")
@@ -32,10 +32,10 @@ class CourseIT {
                 .contains("6 answers: 6 as declared.");
         assertThat(run(0, "--course", "my course", "prove", "--replay")).contains("6 answers: 6 as declared.");
 
-        WholeFile.write(
+        AtomicFiles.write(
                 folder.resolve("class/ana/shop/opening.jsh"),
                 Files.readString(folder.resolve("my course/answers/shop/opening/answer.jsh")));
-        WholeFile.write(folder.resolve("class/ben/shop/opening.jsh"), "zk set $shop open\n");
+        AtomicFiles.write(folder.resolve("class/ben/shop/opening.jsh"), "zk set $shop open\n");
         String[] grade = {
             "grade", "class", "--course", "my course", "--exercise", "opening", "--trust", "--format", "csv"
         };

@@ -17,8 +17,8 @@ import quorumbook.labs.Report;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.history.HistoryFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.AnswerRun;
 import quorumbook.repl.grading.prove.ProofResult;
@@ -83,7 +83,7 @@ class FlakeHunt {
         LiveRuns.run(runtime, answers, result -> {
             try {
                 journal.add(row(run, runtime, result));
-                WholeFile.write(TABLE, table(journal).markdown());
+                AtomicFiles.write(TABLE, table(journal).markdown());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -122,7 +122,7 @@ class FlakeHunt {
         AnswerRun live = result.run().get();
         Path file =
                 TARGET.resolve("flakes/%s.%s-%d.jsonl".formatted(result.answer().id(), live.runtime(), run));
-        WholeFile.write(file, HistoryFile.text(result.answer().exercise().toString(), live.history()));
+        AtomicFiles.write(file, HistoryFile.text(result.answer().exercise().toString(), live.history()));
         return "\n\nThe history is in " + file;
     }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.Main;
-import quorumbook.repl.file.WholeFile;
 
 /** {@code quorumbook prove} as an author uses it, in a project with answers of its own. */
 @Tag("smoke")
@@ -26,14 +26,14 @@ class ProveCommandIT {
         Files.createSymbolicLink(home.resolve("labs"), Answers.HOME.resolve("labs"));
         String right = Files.readString(Answers.FOLDER.resolve("zookeeper/tree/answer.jsh"));
         Path folder = home.resolve("answers/zookeeper/tree");
-        WholeFile.write(folder.resolve("answer.jsh"), right);
-        Path wrong = WholeFile.write(folder.resolve("wrong/idle.jsh"), "// caught by: old-branch-is-gone\n");
+        AtomicFiles.write(folder.resolve("answer.jsh"), right);
+        Path wrong = AtomicFiles.write(folder.resolve("wrong/idle.jsh"), "// caught by: old-branch-is-gone\n");
 
         assertThat(prove(0, "--record", "--approve")).contains("3 answers: 3 as declared.");
         assertThat(folder.resolve("wrong/idle.page.txt")).content(UTF_8).contains("still there:");
         assertThat(prove(0, "--replay")).contains("3 answers: 3 as declared.");
 
-        WholeFile.write(wrong, "// caught by: old-branch-is-gone\n" + right);
+        AtomicFiles.write(wrong, "// caught by: old-branch-is-gone\n" + right);
         assertThat(prove(1, "--replay")).contains("./quorumbook prove zookeeper/tree --record --stale");
         assertThat(prove(1, "--record", "--stale")).contains("The verdict is pass, not fail.", "1 answer: 0 as");
         assertThat(prove(3, "--answer", "idel")).contains("There is no answer 'idel'");

@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.terminal.InteractivePrompt;
@@ -118,9 +119,7 @@ final class PromptLauncher {
     }
 
     private static void inBackground(Runnable work) {
-        Thread thread = new Thread(work, "quorumbook-warming");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("quorumbook-warming", work);
     }
 
     /** Tells what it removes above the line that is being typed; the first lab or the first moment to spare begins it. */

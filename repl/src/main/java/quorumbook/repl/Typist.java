@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Types a line each time that the prompt asks for one. */
 final class Typist {
@@ -21,9 +22,7 @@ final class Typist {
 
     /** Types them all, on a thread of its own: it does not end as long as the terminal is there. */
     void type(List<String> lines) {
-        Thread thread = new Thread(() -> typeAll(lines), "quorumbook-typist");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("quorumbook-typist", () -> typeAll(lines));
     }
 
     private void typeAll(List<String> lines) {

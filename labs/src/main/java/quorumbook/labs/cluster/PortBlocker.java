@@ -6,6 +6,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Occupies a TCP port of 127.0.0.1 so that no server can listen there, and makes every connection to it fail at once. */
 final class PortBlocker {
@@ -45,9 +46,7 @@ final class PortBlocker {
     /** For systems such as macOS, where a connection to a port that is only bound times out. */
     static Closeable blockByResetting(int port) throws IOException {
         ServerSocket server = new ServerSocket(port, 0, new InetSocketAddress(HOST, port).getAddress());
-        Thread resetting = new Thread(() -> resetConnections(server), "port-blocker");
-        resetting.setDaemon(true);
-        resetting.start();
+        DaemonThreads.start("port-blocker", () -> resetConnections(server));
         return server;
     }
 

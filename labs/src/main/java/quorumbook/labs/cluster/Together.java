@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import quorumbook.labs.await.Cause;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Does the same to several things at once and returns when all are done, whatever becomes of each. */
 public final class Together {
@@ -22,7 +23,7 @@ public final class Together {
         if (things.size() <= 1) {
             return things.stream().map(work).toList();
         }
-        ExecutorService threads = Executors.newFixedThreadPool(things.size(), Together::daemon);
+        ExecutorService threads = Executors.newFixedThreadPool(things.size(), DaemonThreads.factory("together"));
         try {
             List<Future<R>> begun = new ArrayList<>();
             things.forEach(thing -> begun.add(threads.submit(() -> work.apply(thing))));
@@ -30,12 +31,6 @@ public final class Together {
         } finally {
             threads.shutdown();
         }
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "together");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private static <R> List<R> results(List<Future<R>> begun) {

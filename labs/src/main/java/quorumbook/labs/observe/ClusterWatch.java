@@ -24,6 +24,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Looks at one cluster about three times a second, from launch to close, on one thread of its own, so that whoever wants
@@ -59,11 +60,7 @@ public final class ClusterWatch implements AutoCloseable {
         this.clock = clock;
         this.kafka = cluster.bootstrapServers().isEmpty() ? Optional.empty() : Optional.of(new KafkaSight(cluster));
         this.latest = observation(clock.instant(), Map.of(), KafkaSight.Answer.NONE);
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread watcher = new Thread(task, "cluster-watch");
-            watcher.setDaemon(true);
-            return watcher;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("cluster-watch"));
     }
 
     /** Starts to look. The first observations may well show silent servers: they are still starting. */

@@ -21,6 +21,7 @@ import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.container.Engine;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * A JVM in a container of its own, from its creation to its removal, both in the background. We are attached before it
@@ -50,9 +51,7 @@ final class ContainerCell implements Cell {
     /** @param creation is asked on a thread of the cell's own how it is created */
     static ContainerCell open(Engine engine, Supplier<Function<DockerClient, CreateContainerCmd>> creation) {
         ContainerCell cell = new ContainerCell(engine);
-        Thread thread = new Thread(() -> cell.live(creation), "quorumbook-cell");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("quorumbook-cell", () -> cell.live(creation));
         return cell;
     }
 
@@ -174,9 +173,7 @@ final class ContainerCell implements Cell {
         // What it still says is nobody's any more.
         streams.breakOff();
         container.ifPresent(each -> {
-            Thread thread = new Thread(() -> killNow(each), "quorumbook-cell-kill");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("quorumbook-cell-kill", () -> killNow(each));
         });
     }
 

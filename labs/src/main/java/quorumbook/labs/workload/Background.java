@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Repeats a step on a thread of its own while something else happens, until it is closed. */
 public final class Background implements AutoCloseable {
@@ -22,8 +23,7 @@ public final class Background implements AutoCloseable {
     }
 
     private Background(String name, Step step) {
-        thread = new Thread(() -> run(step), "quorumbook-workload " + name);
-        thread.setDaemon(true);
+        thread = DaemonThreads.unstarted("quorumbook-workload " + name, () -> run(step));
     }
 
     public static Background repeat(String name, Step step) {

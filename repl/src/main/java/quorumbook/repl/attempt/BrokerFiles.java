@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 
 /**
  * Lets {@code kafka-dump-log} read a broker's files as {@code kafka1/TOPIC-0/FILE}. A broker's data folder may be inside a
@@ -42,7 +42,7 @@ final class BrokerFiles {
                         "%s has no file %s. kafka-topics --describe shows which brokers have the partition."
                                 .formatted(broker, file)));
         try {
-            return WholeFile.write(
+            return AtomicFiles.write(
                     Files.createDirectories(folder).resolve(broker.toString()).resolve(file), bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

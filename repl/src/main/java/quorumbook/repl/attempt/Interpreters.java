@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.engine.Completeness;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Evaluation;
@@ -166,9 +167,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** Has JVMs forked for so many copies of the learner's program, in the background; they are kept until it wants less. */
     void expect(int copies) {
-        Thread forking = new Thread(() -> pool.expect(copies), "quorumbook-forking");
-        forking.setDaemon(true);
-        forking.start();
+        DaemonThreads.start("quorumbook-forking", () -> pool.expect(copies));
     }
 
     /** Whether that has been done for so many. */

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -22,11 +23,8 @@ public final class SessionHost implements AutoCloseable {
     private final Supplier<Clusters> clusterSource;
     private final Interpreters interpreters;
     private final Screen screen;
-    private final ExecutorService preparing = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "quorumbook-preparing");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService preparing =
+            Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
     private volatile Optional<Clusters> clusters = Optional.empty();
     private volatile CheckListener checkListener = CheckListener.NONE;

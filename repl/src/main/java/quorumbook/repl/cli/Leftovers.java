@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 
 /**
  * What an earlier run wrote into a folder and this one did not: files of results whose receipt was deleted since. Only what a
@@ -32,6 +32,6 @@ final class Leftovers {
                 Files.delete(file);
             }
         }
-        WholeFile.write(list, String.join("\n", now) + "\n");
+        AtomicFiles.write(list, String.join("\n", now) + "\n");
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.engine.jvm.ProcessCell;
 
 /** A compiler in a JVM of its own, asked one thing at a time. It is ended when it takes too long over one. */
@@ -32,9 +33,7 @@ final class Compiler implements AutoCloseable {
         this.cell = cell;
         this.in = new DataInputStream(new BufferedInputStream(cell.output(), 1 << 16));
         this.out = new DataOutputStream(new BufferedOutputStream(cell.input(), 1 << 16));
-        Thread draining = new Thread(this::drain, "compiler-stderr");
-        draining.setDaemon(true);
-        draining.start();
+        DaemonThreads.start("compiler-stderr", this::drain);
     }
 
     /** What it says in the end, and whether that is what was asked for. */
@@ -103,9 +102,7 @@ final class Compiler implements AutoCloseable {
     private Said hear() throws IOException {
         CountDownLatch heard = new CountDownLatch(1);
         Duration before = cpu();
-        Thread watching = new Thread(() -> watch(heard, before), "compiler-watch");
-        watching.setDaemon(true);
-        watching.start();
+        DaemonThreads.start("compiler-watch", () -> watch(heard, before));
         try {
             Response response = Response.values()[in.readByte()];
             return new Said(response, Wire.bytes(in));

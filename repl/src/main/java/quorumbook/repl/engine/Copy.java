@@ -20,6 +20,7 @@ import quorumbook.agent.Op;
 import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Report;
@@ -81,9 +82,7 @@ final class Copy implements Program {
 
     /** @param first the addresses, for the first call only */
     private void begin(Compiled compiled, Optional<Connections> first) {
-        Thread thread = new Thread(() -> run(compiled, first), "quorumbook-program " + client);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("quorumbook-program " + client, () -> run(compiled, first));
     }
 
     /** Compiles a call against the learner's definitions. */
@@ -248,18 +247,14 @@ final class Copy implements Program {
 
     /** So that its sessions go with it, not a session timeout later; a server that does not answer is not waited for. */
     private void leave() throws InterruptedException {
-        Thread leaving = new Thread(
-                () -> {
-                    try {
-                        jvm.command(Message.of(Op.CLOSE, out -> {}));
-                    } catch (JvmEnded e) {
-                        // It has left in another way.
-                        return;
-                    }
-                },
-                "quorumbook-program-leaving " + client);
-        leaving.setDaemon(true);
-        leaving.start();
+        Thread leaving = DaemonThreads.start("quorumbook-program-leaving " + client, () -> {
+            try {
+                jvm.command(Message.of(Op.CLOSE, out -> {}));
+            } catch (JvmEnded e) {
+                // It has left in another way.
+                return;
+            }
+        });
         leaving.join(CLOSING.toMillis());
     }
 }

@@ -16,6 +16,7 @@ import quorumbook.agent.InstanceCall;
 import quorumbook.agent.Message;
 import quorumbook.agent.Op;
 import quorumbook.agent.Text;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.jvm.Ending;
 import quorumbook.repl.engine.jvm.JvmEnded;
@@ -43,9 +44,7 @@ final class HostJvm {
         HostJvm host = new HostJvm(warm);
         warm.overheard().reportsGoTo(report -> host.route(report.instance(), program -> program.reported(report)));
         warm.overheard().resultsGoTo(result -> host.route(result.instance(), program -> program.ended(result.reply())));
-        Thread waiting = new Thread(() -> host.exited(warm.jvm().ending()), "quorumbook-host-exit");
-        waiting.setDaemon(true);
-        waiting.start();
+        DaemonThreads.start("quorumbook-host-exit", () -> host.exited(warm.jvm().ending()));
         return host;
     }
 

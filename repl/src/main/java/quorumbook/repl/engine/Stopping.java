@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Gets a run to end: asks it to, again and again, and ends its JVM when it does not listen. */
 final class Stopping implements AutoCloseable {
@@ -13,7 +14,8 @@ final class Stopping implements AutoCloseable {
     private static final long BETWEEN_REMINDERS_MILLIS = 100;
 
     private final LearnerJvm jvm;
-    private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(2, Stopping::daemon);
+    private final ScheduledThreadPoolExecutor clock =
+            new ScheduledThreadPoolExecutor(2, DaemonThreads.factory("learner-clock"));
 
     Stopping(LearnerJvm jvm) {
         this.jvm = jvm;
@@ -51,11 +53,5 @@ final class Stopping implements AutoCloseable {
     @Override
     public void close() {
         clock.shutdownNow();
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "learner-clock");
-        thread.setDaemon(true);
-        return thread;
     }
 }

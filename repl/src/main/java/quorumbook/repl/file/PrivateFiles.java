@@ -1,10 +1,8 @@
 package quorumbook.repl.file;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclEntryFlag;
@@ -14,6 +12,7 @@ import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import quorumbook.labs.io.AtomicFiles;
 
 /** Files that only their owner can read, and that are on the disk when a method returns. */
 public final class PrivateFiles {
@@ -23,7 +22,7 @@ public final class PrivateFiles {
     public static Path folder(Path folder) throws IOException {
         createDirectories(folder.toAbsolutePath());
         AclFileAttributeView acl = Files.getFileAttributeView(folder, AclFileAttributeView.class);
-        if (isPosix(folder)) {
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         } else if (acl != null) {
             acl.setAcl(List.of(AclEntry.newBuilder()
@@ -40,15 +39,8 @@ public final class PrivateFiles {
     public static void write(Path file, byte[] content) throws IOException {
         Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         createDirectories(folder);
-        // On POSIX systems the JDK creates temporary files with mode 0600.
-        Path temporary = Files.createTempFile(folder, ".", ".tmp");
-        try {
-            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-        syncEntries(folder);
+        AtomicFiles.writeOwnerOnly(file, content, StandardOpenOption.SYNC);
+        AtomicFiles.syncFolder(folder);
     }
 
     private static void createDirectories(Path folder) throws IOException {
@@ -56,20 +48,7 @@ public final class PrivateFiles {
         if (parent != null && !Files.isDirectory(folder)) {
             createDirectories(parent);
             Files.createDirectories(folder);
-            syncEntries(parent);
+            AtomicFiles.syncFolder(parent);
         }
-    }
-
-    /** A new name survives a power cut only once its folder is synced. Windows cannot open a folder for that. */
-    private static void syncEntries(Path folder) throws IOException {
-        if (isPosix(folder)) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

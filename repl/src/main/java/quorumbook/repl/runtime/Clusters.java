@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.fault.Demands;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.reset.Cleanness;
 import quorumbook.labs.reset.Mending;
@@ -235,15 +236,11 @@ public final class Clusters implements AutoCloseable {
         Optional<Live> cluster = live;
         last = Optional.empty();
         live = Optional.empty();
-        Thread thread = new Thread(
-                () -> {
-                    attempt.ifPresent(Attempt::close);
-                    cluster.ifPresent(Live::close);
-                    earlier.ifPresent(Clusters::await);
-                },
-                "quorumbook-ending");
-        thread.setDaemon(true);
-        thread.start();
+        Thread thread = DaemonThreads.start("quorumbook-ending", () -> {
+            attempt.ifPresent(Attempt::close);
+            cluster.ifPresent(Live::close);
+            earlier.ifPresent(Clusters::await);
+        });
         ending = Optional.of(thread);
     }
 }

@@ -19,6 +19,7 @@ import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.reset.Cleanness;
 import quorumbook.labs.reset.Mending;
 
@@ -96,8 +97,7 @@ final class Spare implements AutoCloseable {
 
     private void make(ClusterSpec shape, Callable<Cluster> how) {
         FutureTask<Made> made = new FutureTask<>(() -> new Made(how.call(), clock.instant()));
-        Thread thread = new Thread(made, "quorumbook-spare");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.unstarted("quorumbook-spare", made);
         making = Optional.of(new Making(shape, made, thread));
         thread.start();
     }

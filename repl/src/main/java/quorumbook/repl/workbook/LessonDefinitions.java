@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -79,7 +79,7 @@ public final class LessonDefinitions {
         byLesson.put(lesson, now);
         try {
             if (folder.isPresent()) {
-                WholeFile.write(file(lesson).orElseThrow(), InputReader.write(now));
+                AtomicFiles.write(file(lesson).orElseThrow(), InputReader.write(now));
             }
         } catch (IOException e) {
             warn("Your Java definitions cannot be stored (%s). They last until you leave.".formatted(e.getMessage()));

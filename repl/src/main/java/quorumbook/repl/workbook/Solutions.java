@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 
 /** The submission with which each exercise passed last: a file for each, so that it can be handed in at any time. */
 public final class Solutions {
@@ -34,7 +34,7 @@ public final class Solutions {
         unwritten.put(exercise, submission);
         if (folder.isPresent()) {
             for (Map.Entry<LessonId, String> each : Map.copyOf(unwritten).entrySet()) {
-                WholeFile.writeDurably(file(folder.get(), each.getKey()), each.getValue());
+                AtomicFiles.writeDurably(file(folder.get(), each.getKey()), each.getValue());
                 unwritten.remove(each.getKey());
             }
         }

@@ -7,11 +7,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -42,7 +42,7 @@ final class UnfinishedAttempts {
 
     void save(LessonId lesson, String inputs) {
         inMemory.put(lesson, inputs);
-        withFile(lesson, file -> WholeFile.write(file, inputs));
+        withFile(lesson, file -> AtomicFiles.write(file, inputs));
     }
 
     /** Stops offering the inputs. Their file stays as {@code NAME.previous.jsh}. */

@@ -30,6 +30,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Runs clusters as containers on the Docker engine of this machine. */
 public final class ContainerBackend implements Backend {
@@ -195,9 +196,7 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public void warmUp(Run run) {
-        Thread thread = new Thread(() -> warm(run), "class-data");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("class-data", () -> warm(run));
     }
 
     @Override

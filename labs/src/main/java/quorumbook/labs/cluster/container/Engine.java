@@ -18,6 +18,7 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.io.DaemonThreads;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -121,10 +122,6 @@ public final class Engine {
 
     static ThreadFactory daemons(String name) {
         AtomicInteger number = new AtomicInteger();
-        return work -> {
-            Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
+        return work -> DaemonThreads.unstarted(name + "-" + number.incrementAndGet(), work);
     }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Asks an engine one question over its bare socket. Whether containers can be used is decided at every start of the program:
@@ -47,9 +48,7 @@ record EngineProbe(EngineAddress address) {
     private static Reply await(Callable<Reply> exchange, Duration deadline) throws IOException {
         try {
             FutureTask<Reply> reply = new FutureTask<>(exchange);
-            Thread reader = new Thread(reply, "engine-probe");
-            reader.setDaemon(true);
-            reader.start();
+            DaemonThreads.start("engine-probe", reply);
             return reply.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new IOException("no answer within " + deadline.toMillis() + " ms", e);

@@ -7,6 +7,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientConfigUtils;
 import org.testcontainers.utility.TestcontainersConfiguration;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Lets Testcontainers' Ryuk watch over what we create, where its image is here or can be pulled: it removes the containers seconds
@@ -23,9 +24,7 @@ final class Guard {
         if (!isEnabled(environment)) {
             return;
         }
-        Thread guard = new Thread(() -> connect(store), "ryuk");
-        guard.setDaemon(true);
-        guard.start();
+        DaemonThreads.start("ryuk", () -> connect(store));
     }
 
     static boolean isEnabled(Map<String, String> environment) {

@@ -6,11 +6,11 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.io.AtomicFiles;
 
 /** Small files worth keeping from one run to the next: what was learned about an image, by the image's id. */
 public record Keepsakes(Path folder) {
@@ -55,10 +55,7 @@ public record Keepsakes(Path folder) {
     /** All of it or nothing, however many write it at once. */
     public void write(String name, byte[] content) {
         try {
-            Files.createDirectories(folder);
-            Path part = Files.createTempFile(folder, name, ".part");
-            Files.write(part, content);
-            Files.move(part, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.writeOwnerOnly(folder.resolve(name), content);
         } catch (IOException e) {
             throw new ClusterException("Cannot write to " + folder + " (" + e.getMessage() + ").", e);
         }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.JvmFlags;
+import quorumbook.labs.io.AtomicFiles;
 
 /**
  * The class-data archives of this state folder: what a server's JVM would otherwise read, parse and verify at every start.
@@ -64,7 +65,7 @@ final class Archives {
                 Files.deleteIfExists(checksum(old));
             }
         }
-        Whole.write(checksum(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
+        AtomicFiles.writeOwnerOnly(checksum(archive), (sum(draft) + "\n" + classPath.installation()).getBytes(UTF_8));
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.labs.io.AtomicFiles;
 
 /**
  * What {@code kafka-storage format} writes about a new cluster's features: made once per version of Kafka by that very tool,
@@ -35,7 +36,7 @@ final class Checkpoints {
     byte[] bytes(Path scratch) throws IOException {
         Path kept = state.resolve("kafka-" + Versions.built().kafka() + "." + KRaftIdentity.CHECKPOINT);
         if (!Files.exists(kept)) {
-            Whole.write(kept, format(scratch));
+            AtomicFiles.writeOwnerOnly(kept, format(scratch));
         }
         return Files.readAllBytes(kept);
     }

@@ -10,6 +10,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.zip.CRC32;
 import quorumbook.labs.cluster.process.guard.Guard;
+import quorumbook.labs.io.AtomicFiles;
 
 /**
  * The jar that carries {@link Guard} to the servers. Made here rather than by the build, and named by its content, so that
@@ -24,7 +25,7 @@ final class GuardJar {
         content.update(jar);
         Path file = state.resolve("guard-" + Long.toHexString(content.getValue()) + ".jar");
         if (!Files.exists(file)) {
-            Whole.write(file, jar);
+            AtomicFiles.writeOwnerOnly(file, jar);
         }
         return file;
     }

@@ -31,6 +31,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
 public final class ProcessBackend implements Backend {
@@ -154,8 +155,7 @@ public final class ProcessBackend implements Backend {
 
     @Override
     public void warmUp(Run run) {
-        Thread thread = new Thread(() -> warm(run), "quorumbook-warm-up");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.unstarted("quorumbook-warm-up", () -> warm(run));
         thread.setPriority(Thread.MIN_PRIORITY);
         thread.start();
     }

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Every relay of one cluster, on one thread: doors on loopback, each of which leads over a {@link Link} to a port of a server.
@@ -33,8 +34,7 @@ final class Relay implements AutoCloseable {
 
     private Relay(Selector selector) {
         this.selector = selector;
-        this.thread = new Thread(this::run, "quorumbook-relay");
-        this.thread.setDaemon(true);
+        this.thread = DaemonThreads.unstarted("quorumbook-relay", this::run);
     }
 
     static Relay create() throws IOException {

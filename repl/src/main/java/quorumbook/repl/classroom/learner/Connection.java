@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Inbox;
@@ -76,13 +77,10 @@ final class Connection {
         Optional<CompletableFuture<Outcome>> previousEnd = previous.filter(
                         each -> each.membership.token().equals(membership.token()))
                 .map(each -> each.ended);
-        this.thread = new Thread(
-                () -> {
-                    previousEnd.ifPresent(CompletableFuture::join);
-                    run();
-                },
-                "quorumbook-classroom");
-        thread.setDaemon(true);
+        this.thread = DaemonThreads.unstarted("quorumbook-classroom", () -> {
+            previousEnd.ifPresent(CompletableFuture::join);
+            run();
+        });
     }
 
     /** Completes with the first answer to joining or reconnecting. */

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import quorumbook.labs.io.DaemonThreads;
 
 /** A program that believes it has a terminal, by {@code script} of util-linux, and that we read and type to. */
 final class PseudoTerminal implements AutoCloseable {
@@ -46,9 +47,7 @@ final class PseudoTerminal implements AutoCloseable {
         builder.environment().putAll(environment);
         long begun = System.nanoTime();
         PseudoTerminal terminal = new PseudoTerminal(builder.start(), begun);
-        Thread thread = new Thread(terminal::listen, "pseudo-terminal");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("pseudo-terminal", terminal::listen);
         return terminal;
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jline.terminal.Terminal;
 import org.jline.utils.NonBlockingReader;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Listens to the keyboard while no line is being edited: Ctrl-C is acted upon, the rest is kept for whoever reads next.
@@ -59,9 +60,7 @@ final class Keys {
             return;
         }
         CountDownLatch stop = new CountDownLatch(1);
-        Thread thread = new Thread(() -> pump(stop, onInterrupt), "keys");
-        thread.setDaemon(true);
-        thread.start();
+        Thread thread = DaemonThreads.start("keys", () -> pump(stop, onInterrupt));
         listening = new Listening(thread, stop);
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
@@ -54,11 +55,7 @@ final class Ticking implements AutoCloseable {
         bottom = new BottomLine(terminal);
         repaints = look.motion() == Look.Motion.REPAINTS;
         size = terminal.getSize();
-        executor = new ScheduledThreadPoolExecutor(1, work -> {
-            Thread thread = new Thread(work, "screen");
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("screen"));
         Future<?> unused =
                 executor.scheduleWithFixedDelay(this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import quorumbook.agent.Channel;
 import quorumbook.agent.FrameOutput;
 import quorumbook.agent.Reported;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Answers what a JVM asks and reports, each on a thread of its own, since whoever hears it decides how long the program
@@ -49,17 +50,13 @@ final class Attendant {
         if (waiting.incrementAndGet() > mostWaiting) {
             return false;
         }
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        work.run();
-                    } finally {
-                        waiting.decrementAndGet();
-                    }
-                },
-                name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start(name, () -> {
+            try {
+                work.run();
+            } finally {
+                waiting.decrementAndGet();
+            }
+        });
         return true;
     }
 

@@ -11,6 +11,7 @@ import quorumbook.agent.Channel;
 import quorumbook.agent.FrameOutput;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
+import quorumbook.labs.io.DaemonThreads;
 
 /** A running JVM with our agent in it. One command at a time; everything else from any thread. */
 public final class ChildJvm implements AutoCloseable {
@@ -45,8 +46,8 @@ public final class ChildJvm implements AutoCloseable {
     /** Starts the JVM and returns at once; the first command waits until it is up. */
     public static ChildJvm start(Launch launch, Listener listener) throws IOException {
         ChildJvm jvm = new ChildJvm(launch.ground().start(launch), launch.ground(), listener);
-        daemon(jvm::listen, "child-jvm-frames");
-        daemon(jvm.hearing::standardError, "child-jvm-stderr");
+        DaemonThreads.start("child-jvm-frames", jvm::listen);
+        DaemonThreads.start("child-jvm-stderr", jvm.hearing::standardError);
         return jvm;
     }
 
@@ -98,7 +99,7 @@ public final class ChildJvm implements AutoCloseable {
         }
         awaitGreeting();
         CountDownLatch done = new CountDownLatch(1);
-        daemon(() -> killUnless(done), "child-jvm-patience");
+        DaemonThreads.start("child-jvm-patience", () -> killUnless(done));
         try {
             return command(command);
         } finally {
@@ -137,7 +138,7 @@ public final class ChildJvm implements AutoCloseable {
             return;
         }
         // A stranger's JVM may read nothing any more, and must not hold up who would end it.
-        Thread writing = daemon(this::writeStop, "child-jvm-stop");
+        Thread writing = DaemonThreads.start("child-jvm-stop", this::writeStop);
         try {
             writing.join(STOPPING_MILLIS);
         } catch (InterruptedException e) {
@@ -233,7 +234,7 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     private void leave() {
-        daemon(this::endWithinPatience, "child-jvm-leaving");
+        DaemonThreads.start("child-jvm-leaving", this::endWithinPatience);
     }
 
     /** A shutdown hook of the learner's may never end. Who closes the JVM has a patience of their own. */
@@ -273,12 +274,5 @@ public final class ChildJvm implements AutoCloseable {
         if (!exchange.end(ending) && !closing) {
             listener.ended(ending);
         }
-    }
-
-    private static Thread daemon(Runnable work, String name) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
     }
 }

@@ -21,6 +21,7 @@ import quorumbook.agent.Message;
 import quorumbook.agent.Op;
 import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.jvm.ChildJvm;
@@ -45,7 +46,8 @@ public final class KafkaTools implements AutoCloseable {
     private final Supplier<Launch> launch;
     private final WarmTools warm;
     private final Output output;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(KafkaTools::daemon);
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("kafka-tools-clock"));
     private volatile String brokers = "";
     private volatile ToolInput input = ToolInput.given(List.of());
     private volatile ToolErrors errors = new ToolErrors("");
@@ -308,12 +310,6 @@ public final class KafkaTools implements AutoCloseable {
                         : "Did you mean " + String.join(", ", nearest) + "?")
                 + "\n");
         return NOT_FOUND;
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "kafka-tools-clock");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private final class Hearing implements Listener {

@@ -19,6 +19,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.proto.RequestHeader;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.io.DaemonThreads;
 
 /** The session behind the {@code zk} command: as zkCli's, it lives on between commands, and ephemeral znodes with it. */
 final class ZkSession implements AutoCloseable {
@@ -104,9 +105,7 @@ final class ZkSession implements AutoCloseable {
         closed = true;
         CompletableFuture<Boolean> said = new CompletableFuture<>();
         // Afterwards the client tidies up for a tenth of a second, which nobody needs to wait for.
-        Thread closing = new Thread(() -> closeClient(said), "zk-session-closing");
-        closing.setDaemon(true);
-        closing.start();
+        Thread closing = DaemonThreads.start("zk-session-closing", () -> closeClient(said));
         try {
             return said.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

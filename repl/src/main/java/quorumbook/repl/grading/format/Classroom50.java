@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -35,8 +35,8 @@ final class Classroom50 implements Format {
                     each.getValue().stream().filter(Scored::isForAPerson).toList();
             files.add(
                     open.isEmpty()
-                            ? WholeFile.write(own.resolve("result.json"), JsonText.write(result(each.getValue())))
-                            : WholeFile.write(own.resolve("open.json"), JsonText.write(reasons(open))));
+                            ? AtomicFiles.write(own.resolve("result.json"), JsonText.write(result(each.getValue())))
+                            : AtomicFiles.write(own.resolve("open.json"), JsonText.write(reasons(open))));
         }
         return files;
     }

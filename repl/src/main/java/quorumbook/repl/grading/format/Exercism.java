@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
 import tools.jackson.databind.node.ArrayNode;
@@ -32,7 +32,7 @@ final class Exercism implements Format {
             Path file = folder.resolve(FileName.of(each.result().learner()))
                     .resolve(Ordered.nameOfExercise(each))
                     .resolve("results.json");
-            files.add(WholeFile.write(file, text(each)));
+            files.add(AtomicFiles.write(file, text(each)));
         }
         return files;
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -37,8 +37,8 @@ final class GitHubClassroom implements Format {
         for (Map.Entry<String, List<Scored>> each : Ordered.byLearner(results).entrySet()) {
             Path own = folder.resolve(FileName.of(each.getKey()));
             String json = json(each.getValue());
-            files.add(WholeFile.write(own.resolve("result.json"), json));
-            files.add(WholeFile.write(own.resolve("github-output"), "result=" + encoded(json) + "\n"));
+            files.add(AtomicFiles.write(own.resolve("result.json"), json));
+            files.add(AtomicFiles.write(own.resolve("github-output"), "result=" + encoded(json) + "\n"));
         }
         return files;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
@@ -46,8 +46,8 @@ final class GradebookCsv implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         return List.of(
-                WholeFile.write(folder.resolve("gradebook.csv"), gradebook(results)),
-                WholeFile.write(folder.resolve("attempts.csv"), attempts(results)));
+                AtomicFiles.write(folder.resolve("gradebook.csv"), gradebook(results)),
+                AtomicFiles.write(folder.resolve("attempts.csv"), attempts(results)));
     }
 
     private static String gradebook(List<Scored> results) {

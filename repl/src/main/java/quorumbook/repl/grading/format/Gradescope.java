@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -38,7 +38,7 @@ final class Gradescope implements Format {
         List<Path> files = new ArrayList<>();
         for (Map.Entry<String, List<Scored>> each : learners.entrySet()) {
             Path file = folder.resolve(FileName.of(each.getKey())).resolve("results.json");
-            files.add(WholeFile.write(file, JsonText.write(tree(each.getValue(), before))));
+            files.add(AtomicFiles.write(file, JsonText.write(tree(each.getValue(), before))));
         }
         return files;
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Points;
@@ -38,7 +38,7 @@ final class JUnitXml implements Format {
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Scored each : Ordered.sorted(results)) {
-            files.add(WholeFile.write(folder.resolve("TEST-" + suite(each) + ".xml"), text(each)));
+            files.add(AtomicFiles.write(folder.resolve("TEST-" + suite(each) + ".xml"), text(each)));
         }
         return files;
     }

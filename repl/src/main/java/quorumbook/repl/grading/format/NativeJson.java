@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.ResultJson;
 import quorumbook.repl.grading.rubric.CheckPoints;
 import quorumbook.repl.grading.rubric.Points;
@@ -31,7 +31,7 @@ final class NativeJson implements Format {
         for (Scored each : Ordered.sorted(results)) {
             Path file = folder.resolve(FileName.of(each.result().learner()))
                     .resolve(Ordered.nameOfExercise(each) + ".json");
-            files.add(WholeFile.write(file, text(each)));
+            files.add(AtomicFiles.write(file, text(each)));
         }
         return files;
     }

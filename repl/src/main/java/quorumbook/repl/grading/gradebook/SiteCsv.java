@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.format.CleanText;
 
 /** What the import files of the sites share: UTF-8, commas, a decimal point, and an empty cell where there are no final points. */
@@ -26,7 +26,7 @@ final class SiteCsv {
         try (CsvWriter csv = CsvWriter.builder().build(text)) {
             rows.forEach(csv::writeRecord);
         }
-        return WholeFile.write(file, text.toString());
+        return AtomicFiles.write(file, text.toString());
     }
 
     /** These cells, a cell for each exercise, and one for their sum if there are several. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.format.CleanText;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Roster;
@@ -54,7 +54,7 @@ final class Spreadsheet implements GradebookFormat {
                 text(sheet, row++, column, note(entry, grades, assigned));
             }
         }
-        return new Written(WholeFile.write(folder.resolve("gradebook.xlsx"), bytes.toByteArray()), List.of());
+        return new Written(AtomicFiles.write(folder.resolve("gradebook.xlsx"), bytes.toByteArray()), List.of());
     }
 
     private static void header(Worksheet sheet, List<String> exercises) {

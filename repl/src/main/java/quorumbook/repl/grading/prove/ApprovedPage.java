@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.Report;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.file.WholeFile;
 
 /**
  * The text that a learner sees for a wrong answer, as its author has read and approved it. For the answer that runs the
@@ -21,7 +21,7 @@ final class ApprovedPage {
 
     static void write(Answer answer, AnswerRun run) {
         try {
-            WholeFile.write(answer.pageFile(), String.join("\n", lines(answer, run)) + "\n");
+            AtomicFiles.write(answer.pageFile(), String.join("\n", lines(answer, run)) + "\n");
         } catch (IOException e) {
             throw new ProofException("Cannot write %s (%s).".formatted(answer.pageFile(), e), e);
         }

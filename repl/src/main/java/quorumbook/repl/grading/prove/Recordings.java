@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.prove.ProofResult.Status;
 
 /** Stores live runs beside their answers, and judges them again without servers. */
@@ -65,7 +65,7 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
                         "The run was not recorded: its verdict depends on a path or name of this machine. "
                                 + stored.detail());
             }
-            WholeFile.write(answer.recordingFile(), bytes);
+            AtomicFiles.write(answer.recordingFile(), bytes);
             return live;
         } catch (IOException e) {
             throw new ProofException("Cannot write %s (%s).".formatted(answer.recordingFile(), e), e);

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.History;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
 
@@ -74,11 +74,11 @@ public final class ReportPages {
             throws IOException {
         Gradebook book = new Gradebook(results, info);
         List<Path> files = new ArrayList<>();
-        files.add(WholeFile.write(
+        files.add(AtomicFiles.write(
                 out.resolve(INDEX), new ClassPage(book, known, learner -> LEARNERS + "/" + file(learner)).page()));
         for (String learner : book.learners()) {
             String page = new LearnerPage(book, learner, stored).page("../" + INDEX);
-            files.add(WholeFile.write(out.resolve(LEARNERS).resolve(file(learner)), page));
+            files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(file(learner)), page));
         }
         return files;
     }

@@ -7,24 +7,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import quorumbook.labs.io.DaemonThreads;
 
 /** Work on a daemon thread of its own, so that the caller can abandon it if it hangs. */
 record BackgroundTask<T>(FutureTask<T> result, Thread thread) {
     static <T> BackgroundTask<T> call(String name, Callable<T> work) {
         FutureTask<T> result = new FutureTask<>(work);
-        Thread thread = daemon(name, result);
-        thread.start();
-        return new BackgroundTask<>(result, thread);
+        return new BackgroundTask<>(result, DaemonThreads.start(name, result));
     }
 
     static BackgroundTask<Object> run(String name, Runnable work) {
         return call(name, Executors.callable(work));
-    }
-
-    static Thread daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** A timeout does not stop the work. */

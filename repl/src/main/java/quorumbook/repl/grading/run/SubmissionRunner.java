@@ -24,6 +24,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.ServerLog;
 import quorumbook.lessons.LessonId;
@@ -56,7 +57,7 @@ public final class SubmissionRunner implements Runner {
     private final BiFunction<Station, Screen, Interpreters> interpreters;
     private final Limits limits;
     private final ScheduledExecutorService clock =
-            Executors.newSingleThreadScheduledExecutor(task -> BackgroundTask.daemon("quorumbook-time-limit", task));
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-time-limit"));
     private volatile boolean keepsSpare;
 
     /** @param interpreters creates those of one submission, inside or outside the sandbox */

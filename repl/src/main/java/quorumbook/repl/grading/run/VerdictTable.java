@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 
@@ -31,7 +31,7 @@ public final class VerdictTable {
 
     /** Writes it into the folder, whole or not at all; returns its file. */
     public static Path write(Path folder, List<AttemptResult> results) throws IOException {
-        return WholeFile.write(folder.resolve(FILE), csv(results));
+        return AtomicFiles.write(folder.resolve(FILE), csv(results));
     }
 
     private static String row(AttemptResult result) {

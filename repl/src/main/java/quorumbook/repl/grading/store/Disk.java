@@ -34,15 +34,6 @@ final class Disk {
         }
     }
 
-    /** Sees the names in a folder on the disk, where the system lets a folder be opened: not on Windows. */
-    static void forceNames(Path folder) throws IOException {
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
-    }
-
     /** The folder of something that lies in one. */
     static Path folderOf(Path file) {
         return Objects.requireNonNull(file.getParent());

@@ -12,9 +12,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import tools.jackson.core.JacksonException;
@@ -156,7 +156,7 @@ final class Index {
         gone.forEach(line -> lines.remove(line.receipt()));
         StringBuilder left = new StringBuilder();
         lines.values().forEach(line -> left.append(text(line)));
-        whole = Files.size(WholeFile.writeDurably(file, left.toString()));
+        whole = Files.size(AtomicFiles.writeDurably(file, left.toString()));
     }
 
     private static String text(Line line) {

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -151,7 +152,7 @@ public record Receipt(
             OtherTry other = evidence.other().get();
             Path own = Files.createDirectory(folder.resolve(Manifest.OTHER_TRY));
             writeTry(own, other.result(), other.history(), other.serverLogs());
-            Disk.forceNames(own);
+            AtomicFiles.syncFolder(own);
         }
         SortedMap<String, String> sums = new TreeMap<>();
         for (String file : files(folder)) {
@@ -160,7 +161,7 @@ public record Receipt(
         String text = Manifest.of(result, evidence.shape(), evidence.timeLimit(), sums)
                 .text();
         Disk.write(folder.resolve(Manifest.FILE), text);
-        Disk.forceNames(folder);
+        AtomicFiles.syncFolder(folder);
         return Sha256.of(text);
     }
 
@@ -184,7 +185,7 @@ public record Receipt(
         for (Map.Entry<String, String> log : logs.entrySet()) {
             Disk.write(own.resolve(FileName.of(log.getKey()) + ".log"), lastOf(log.getValue()));
         }
-        Disk.forceNames(own);
+        AtomicFiles.syncFolder(own);
     }
 
     private static String lastOf(String log) {

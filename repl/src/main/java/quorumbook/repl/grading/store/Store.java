@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.file.StoredFile;
-import quorumbook.repl.file.WholeFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
 
@@ -101,8 +101,8 @@ public final class Store implements AutoCloseable {
     /** Keeps a file of the whole run's under that name, over what there was; it is on the disk when the method returns. */
     public void keep(String name, String text) throws StoreException {
         try {
-            WholeFile.writeDurably(out.resolve(name), text);
-            Disk.forceNames(out);
+            AtomicFiles.writeDurably(out.resolve(name), text);
+            AtomicFiles.syncFolder(out);
         } catch (IOException e) {
             throw new StoreException("Cannot write " + out.resolve(name) + " (" + Disk.why(e) + ").", e);
         }
@@ -214,7 +214,7 @@ public final class Store implements AutoCloseable {
         Path place = out.resolve(attempt.line().receipt());
         Path folder = Files.createDirectories(Disk.folderOf(place));
         Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
-        Disk.forceNames(folder);
+        AtomicFiles.syncFolder(folder);
         index.append(attempt.line());
         kept.add(attempt);
         return place;

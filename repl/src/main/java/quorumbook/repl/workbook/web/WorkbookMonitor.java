@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CheckListener;
 import quorumbook.repl.workbook.Workbook;
@@ -131,8 +132,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     }
 
     private void repeat(String name, Duration gap, RequestGate.Poll poll) {
-        Thread thread = new Thread(() -> loop(gap, poll), "web-" + name);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.unstarted("web-" + name, () -> loop(gap, poll));
         threads.add(thread);
         thread.start();
     }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.file.WholeFile;
 
 class AnswerFolderTest {
     private static final Lab TREE = Catalogue.of(LabId.of("zookeeper/tree"));
@@ -25,7 +25,7 @@ class AnswerFolderTest {
     Path root;
 
     private Path write(String name, String text) throws IOException {
-        return WholeFile.write(root.resolve("zookeeper/tree").resolve(name), text);
+        return AtomicFiles.write(root.resolve("zookeeper/tree").resolve(name), text);
     }
 
     private List<Answer> answers() {

@@ -27,7 +27,7 @@ import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.repl.file.WholeFile;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.prove.ProofResult.Status;
 
 class RecordingsTest {
@@ -75,7 +75,7 @@ class RecordingsTest {
     }
 
     private void writeTrial(int rounds) throws IOException {
-        WholeFile.write(
+        AtomicFiles.write(
                 folder.resolve("src/quorumbook/repl/grading/prove/RecordingsTest.java"),
                 "package quorumbook.repl.grading.prove; class RecordingsTest { static class Toy { int rounds = %d; } }"
                         .formatted(rounds));

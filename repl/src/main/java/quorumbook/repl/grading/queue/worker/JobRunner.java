@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.grading.queue.Job;
 import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.RetryingGrader;
@@ -20,11 +21,7 @@ final class JobRunner implements AutoCloseable {
 
     private final WorkerSetup setup;
     private final Lock fixedPorts;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-        Thread daemon = new Thread(task, "quorumbook-job");
-        daemon.setDaemon(true);
-        return daemon;
-    });
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-job"));
 
     // Used on that thread only.
     private @Nullable RetryingGrader judge;

@@ -1,0 +1,74 @@
+package quorumbook.labs.io;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Replaces a file so that readers see the old content or the new, never a part. Creates missing folders, and returns the file. */
+public final class AtomicFiles {
+    private AtomicFiles() {}
+
+    public static Path write(Path file, String text) throws IOException {
+        return write(file, utf8(text));
+    }
+
+    /** The file gets the default permissions, because a course's system may read it as another user. */
+    public static Path write(Path file, byte[] bytes) throws IOException {
+        return replace(file, draft(file), bytes, StandardOpenOption.CREATE_NEW);
+    }
+
+    /** Syncs the content first, so that a power cut too leaves the old content or the new. */
+    public static Path writeDurably(Path file, String text) throws IOException {
+        return replace(file, draft(file), utf8(text), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+    }
+
+    /** On POSIX systems the file gets mode 0600, like all temporary files of the JDK. */
+    public static Path writeOwnerOnly(Path file, byte[] bytes, OpenOption... options) throws IOException {
+        return replace(file, Files.createTempFile(createParent(file), ".", ".tmp"), bytes, options);
+    }
+
+    /** A new name survives a power cut only once its folder is synced. Windows cannot open a folder for that. */
+    public static void syncFolder(Path folder) throws IOException {
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    private static Path replace(Path file, Path draft, byte[] bytes, OpenOption... options) throws IOException {
+        try {
+            Files.write(draft, bytes, options);
+            return Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private static Path draft(Path file) throws IOException {
+        createParent(file);
+        return file.resolveSibling("." + UUID.randomUUID() + ".draft");
+    }
+
+    private static Path createParent(Path file) throws IOException {
+        Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        // In early builds of JDK 17, createDirectories rejects a symbolic link to a folder.
+        return Files.isDirectory(folder) ? folder : Files.createDirectories(folder);
+    }
+
+    /** Unlike {@code getBytes}, refuses text that is not valid Unicode. */
+    private static byte[] utf8(String text) throws IOException {
+        ByteBuffer buffer = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+        return Arrays.copyOf(buffer.array(), buffer.limit());
+    }
+}
