@@ -24,7 +24,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.Break;
-import quorumbook.repl.page.timeline.HtmlTimeline;
+import quorumbook.repl.page.timeline.HtmlPage;
 import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.SummaryPage;
 import quorumbook.repl.page.timeline.Timeline;
@@ -77,7 +77,7 @@ class RecordedTimelinesTest {
                 .map(Moment::number)
                 .toList();
         assertThat(rows(page)).as(broken.claim()).containsKey(numbers.get(0));
-        assertThat(new HtmlTimeline(timeline, "", "The attempt").picture())
+        assertThat(HtmlPage.of(timeline, "The attempt"))
                 .contains(numbers.stream().map("id=\"p%d\""::formatted).toList());
     }
 

@@ -3,87 +3,72 @@ package quorumbook.repl.grading.report;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.rubric.Scored;
 
 /** What a teacher sees first: how the class stands, whom to look at, and which mistakes were made. */
-final class ClassPage {
+public record ClassPage(Gradebook book, Optional<KnownMistakes> known) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private final Gradebook book;
-    private final Optional<KnownMistakes> known;
-    private final UnaryOperator<String> pages;
+    /** Why points of a learner are open. An archive that cannot be opened is one case, not one for each exercise. */
+    public record OpenCase(String learner, String reason, List<Exercise> exercises) {}
 
-    /** @param pages the address of a learner's page */
-    ClassPage(Gradebook book, Optional<KnownMistakes> known, UnaryOperator<String> pages) {
-        this.book = book;
-        this.known = known;
-        this.pages = pages;
-    }
-
-    String page() {
-        return Document.of("Class report", this::body);
-    }
-
-    private void body(Html html) {
-        html.element("a", "To the table of learners", "class", "skip", "href", "#learners")
-                .line();
-        html.open("header").element("h1", "Class report");
-        html.element("p", about(), "class", "about");
-        if (!book.learners().isEmpty()) {
-            html.open("div", "class", "summary");
-            Document.tally(
-                    html,
-                    book.tally(),
-                    book.learners().size() * book.exercises().size());
-            html.close();
+    public List<OpenCase> openCases() {
+        Map<List<String>, OpenCase> cases = new LinkedHashMap<>();
+        for (Scored each : book.open()) {
+            AttemptResult result = each.result();
+            String reason = Plain.cut(each.whyOpen()) + (result.again() ? " (second run)" : "");
+            OpenCase open = cases.computeIfAbsent(
+                    List.of(result.learner(), reason),
+                    any -> new OpenCase(result.learner(), reason, new ArrayList<>()));
+            if (book.isAssigned(result)) {
+                open.exercises().add(new Exercise(result.exercise(), result.title()));
+            }
         }
-        html.close().line().open("main");
-        if (book.learners().isEmpty()) {
-            html.element("p", "There are no results yet. Nobody's submission has been judged.");
-        } else {
-            new NoticesPart(book, pages).writeTo(html);
-            new MatrixPart(book, pages).writeTo(html);
-            new MistakesPart(book, known, pages).writeTo(html);
-        }
-        html.close().line().open("footer");
-        book.results().map(AttemptResult::engine).distinct().forEach(engine -> html.element("p", judgedBy(engine)));
-        html.close();
+        return List.copyOf(cases.values());
     }
 
-    private String about() {
+    public String about() {
         List<Instant> times =
                 book.results().map(AttemptResult::gradedAt).sorted().toList();
-        String counts = count(book.learners().size(), "learner") + ", "
-                + count(book.exercises().size(), "exercise") + ", "
-                + count((int) book.results().count(), "result") + ".";
+        String counts = Document.count(book.learners().size(), "learner") + ", "
+                + Document.count(book.exercises().size(), "exercise") + ", "
+                + Document.count((int) book.results().count(), "result") + ".";
         return times.isEmpty()
                 ? counts
                 : counts + " Judged from " + TIME.format(times.get(0)) + " to "
                         + TIME.format(times.get(times.size() - 1)) + ".";
     }
 
-    static String count(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
+    public String name(String learner) {
+        return Plain.cut(book.name(learner), 80);
     }
 
-    static String judgedBy(Engine engine) {
-        return "Judged by Quorumbook " + engine.version() + " with ZooKeeper " + engine.zookeeper() + ", Kafka "
-                + engine.kafka() + ", and Kafka " + engine.kafkaOnZooKeeper() + " on ZooKeeper, servers as "
-                + engine.runtime()
-                + ", sandbox: " + engine.sandbox() + ", Java " + engine.java() + ".";
+    public String link(String learner) {
+        return ReportPages.LEARNERS + "/" + ReportPages.file(learner);
     }
 
-    static String anchor(AttemptResult result) {
-        return new Gradebook.Exercise(result.exercise(), result.title()).anchor();
+    public String tooltip(AttemptResult result) {
+        String failed = WrongAnswers.failed(result).map(CheckResult::id).collect(Collectors.joining(", "));
+        return result.exercise() + (failed.isEmpty() ? "" : ": " + failed);
     }
 
-    static void learner(Html html, String name, String page) {
-        html.open("a", "href", page).element("bdi", Plain.cut(name, 80)).close();
+    public List<WrongAnswers.Group> wrongAnswers(Exercise exercise) {
+        return WrongAnswers.in(book.of(exercise), known);
+    }
+
+    public List<Engine> engines() {
+        return book.results().map(AttemptResult::engine).distinct().toList();
     }
 }

@@ -21,23 +21,23 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** Who handed in what, and how it stands: learners by name, exercises in the order of the course. */
-final class Gradebook {
+public final class Gradebook {
     private final Map<String, Map<String, Scored>> byLearner = new LinkedHashMap<>();
     private final List<Exercise> exercises;
     private final ClassInfo info;
 
     /** @param title the lesson's */
-    record Exercise(String id, String title) {
+    public record Exercise(String id, String title) {
         String track() {
             return id.substring(0, Math.max(0, id.indexOf('/')));
         }
 
-        String name() {
+        public String name() {
             return id.substring(id.indexOf('/') + 1);
         }
 
         /** Where it is on any page that tells of it. */
-        String anchor() {
+        public String anchor() {
             return FileName.of(id.replace('/', '-'));
         }
     }
@@ -72,15 +72,15 @@ final class Gradebook {
                 .toList();
     }
 
-    List<String> learners() {
+    public List<String> learners() {
         return List.copyOf(byLearner.keySet());
     }
 
-    String name(String learner) {
+    public String name(String learner) {
         return info.name(learner);
     }
 
-    List<String> remarks() {
+    public List<String> remarks() {
         return info.remarks();
     }
 
@@ -96,19 +96,19 @@ final class Gradebook {
                 .toList();
     }
 
-    List<Exercise> exercises() {
+    public List<Exercise> exercises() {
         return exercises;
     }
 
     /** The tracks in their order, each with its exercises. */
-    Map<String, List<Exercise>> tracks() {
+    public Map<String, List<Exercise>> tracks() {
         Map<String, List<Exercise>> tracks = new LinkedHashMap<>();
         exercises.forEach(exercise -> tracks.computeIfAbsent(exercise.track(), track -> new ArrayList<>())
                 .add(exercise));
         return tracks;
     }
 
-    Optional<Scored> scored(String learner, Exercise exercise) {
+    public Optional<Scored> scored(String learner, Exercise exercise) {
         return Optional.ofNullable(byLearner.getOrDefault(learner, Map.of()).get(exercise.id()));
     }
 
@@ -117,20 +117,20 @@ final class Gradebook {
     }
 
     /** What all results of the learner are worth together. */
-    Score score(String learner) {
+    public Score score(String learner) {
         return Score.sum(exercises.stream()
                 .flatMap(exercise -> scored(learner, exercise).stream())
                 .toList());
     }
 
-    Standing standing(String learner, Exercise exercise) {
+    public Standing standing(String learner, Exercise exercise) {
         return at(learner, exercise)
                 .map(result -> Standing.of(result.verdict()))
                 .orElse(Standing.ABSENT);
     }
 
     /** What a learner can have who has a result for every exercise. */
-    BigDecimal mostPoints() {
+    public BigDecimal mostPoints() {
         return learners().stream().map(learner -> score(learner).max()).reduce(BigDecimal.ZERO, BigDecimal::max);
     }
 
@@ -147,16 +147,16 @@ final class Gradebook {
         return learners().stream().flatMap(learner -> at(learner, exercise).stream());
     }
 
-    Map<Standing, Integer> tally(String learner) {
+    public Map<Standing, Integer> tally(String learner) {
         return tally(exercises.stream().map(exercise -> standing(learner, exercise)));
     }
 
-    Map<Standing, Integer> tally(Exercise exercise) {
+    public Map<Standing, Integer> tally(Exercise exercise) {
         return tally(learners().stream().map(learner -> standing(learner, exercise)));
     }
 
     /** How often there is each standing. */
-    Map<Standing, Integer> tally() {
+    public Map<Standing, Integer> tally() {
         return tally(learners().stream()
                 .flatMap(learner -> exercises.stream().map(exercise -> standing(learner, exercise))));
     }
@@ -168,7 +168,7 @@ final class Gradebook {
     }
 
     /** The standings that occur, and always the first three. */
-    static Set<Standing> shown(Map<Standing, Integer> tally) {
+    public static Set<Standing> shown(Map<Standing, Integer> tally) {
         Set<Standing> shown = new LinkedHashSet<>(List.of(Standing.PASS, Standing.FAIL, Standing.UNKNOWN));
         shown.addAll(tally.keySet());
         return shown;

@@ -1,5 +1,7 @@
 package quorumbook.repl.grading.report;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
 import org.commonmark.node.HardLineBreak;
@@ -8,36 +10,38 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
 /** A hint as its lesson has it, in Markdown: its words, and what is to be typed as such. Nothing else becomes markup. */
-final class HintWords extends AbstractVisitor {
+public final class HintWords extends AbstractVisitor {
     private static final Parser PARSER = Parser.builder().build();
 
-    private final Html html;
+    private final List<Span> spans = new ArrayList<>();
 
-    private HintWords(Html html) {
-        this.html = html;
-    }
+    public record Span(String text, boolean isCode) {}
 
-    static void write(Html html, String hint) {
-        PARSER.parse(hint).accept(new HintWords(html));
+    private HintWords() {}
+
+    public static List<Span> of(String hint) {
+        HintWords words = new HintWords();
+        PARSER.parse(hint).accept(words);
+        return words.spans;
     }
 
     @Override
     public void visit(Text text) {
-        html.text(text.getLiteral());
+        spans.add(new Span(text.getLiteral(), false));
     }
 
     @Override
     public void visit(Code code) {
-        html.element("code", code.getLiteral());
+        spans.add(new Span(code.getLiteral(), true));
     }
 
     @Override
     public void visit(SoftLineBreak end) {
-        html.text(" ");
+        spans.add(new Span(" ", false));
     }
 
     @Override
     public void visit(HardLineBreak end) {
-        html.text(" ");
+        spans.add(new Span(" ", false));
     }
 }

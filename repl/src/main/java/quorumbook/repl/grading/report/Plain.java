@@ -3,7 +3,7 @@ package quorumbook.repl.grading.report;
 import java.util.regex.Pattern;
 
 /** What somebody's program has printed, without what it would have done to a terminal. */
-final class Plain {
+public final class Plain {
     private static final Pattern SEQUENCES = Pattern.compile(
             // a string that has its end, such as the name of a window; another beginning ends it too: else a text of
             // beginnings alone would be read to its end from each of them
@@ -13,6 +13,8 @@ final class Plain {
                     + "|(?:\u001b\\[|\u009b)[0-?]*[ -/]*[@-~]"
                     + "|\u001b[ -/]*[0-~]?");
 
+    private static final int MAX_MESSAGE = 2_000;
+
     private Plain() {}
 
     /** The text without control sequences; its lines end with a line feed. */
@@ -21,11 +23,16 @@ final class Plain {
     }
 
     /** At most that many characters of the text, and how many were left out. */
-    static String cut(String text, int most) {
+    public static String cut(String text, int most) {
         if (text.length() <= most) {
             return text;
         }
         int end = Character.isHighSurrogate(text.charAt(most - 1)) ? most - 1 : most;
         return text.substring(0, end) + " … (" + (text.length() - end) + " characters left out)";
+    }
+
+    /** Cuts a claim, a piece of evidence or a remark. */
+    public static String cut(String text) {
+        return cut(text, MAX_MESSAGE);
     }
 }

@@ -74,16 +74,16 @@ public final class ReportPages {
             throws IOException {
         Gradebook book = new Gradebook(results, info);
         List<Path> files = new ArrayList<>();
-        files.add(AtomicFiles.write(
-                out.resolve(INDEX), new ClassPage(book, known, learner -> LEARNERS + "/" + file(learner)).page()));
+        files.add(
+                AtomicFiles.write(out.resolve(INDEX), Document.render("report/index.jte", new ClassPage(book, known))));
         for (String learner : book.learners()) {
-            String page = new LearnerPage(book, learner, stored).page("../" + INDEX);
+            String page = Document.render("report/learner.jte", new LearnerPage(book, learner, stored));
             files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(file(learner)), page));
         }
         return files;
     }
 
-    private static String file(String learner) {
+    static String file(String learner) {
         return FileName.of(learner) + ".html";
     }
 }

@@ -4,7 +4,7 @@ import java.util.Locale;
 import quorumbook.repl.grading.result.Outcome;
 
 /** How an exercise stands with a learner, by sign, word and colour: nobody needs to tell the colours apart. */
-enum Standing {
+public enum Standing {
     PASS("✓", "pass", "all claims hold"),
     FAIL("✗", "fail", "a claim does not hold"),
     UNKNOWN("?", "unknown", "we could not tell: for a person to look at, never charged to the learner"),
@@ -21,7 +21,7 @@ enum Standing {
         this.meaning = meaning;
     }
 
-    static Standing of(Outcome outcome) {
+    public static Standing of(Outcome outcome) {
         return switch (outcome) {
             case PASS -> PASS;
             case FAIL -> FAIL;
@@ -30,30 +30,20 @@ enum Standing {
         };
     }
 
-    String word() {
+    public String word() {
         return word;
     }
 
-    String meaning() {
+    public String meaning() {
         return meaning;
     }
 
     /** Its class in the style sheet. */
-    String look() {
+    public String look() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Sign and word; a screen reader reads the word. */
-    void writeTo(Html html) {
-        html.element("span", sign, "class", "sign", "aria-hidden", "true")
-                .text(" ")
-                .element("span", word, "class", "word");
-    }
-
-    /** The same with its colour, in the course of a text. */
-    void badge(Html html) {
-        html.open("span", "class", "badge " + look());
-        writeTo(html);
-        html.close();
+    public String sign() {
+        return sign;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.report.KnownMistakes.Mistake;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -18,7 +19,7 @@ import quorumbook.repl.grading.result.Outcome;
  * The failed results of one exercise, those together that are the same mistake: a known one by its checks and their
  * evidence, any other by the claims that failed.
  */
-final class WrongAnswers {
+public final class WrongAnswers {
     private WrongAnswers() {}
 
     /**
@@ -26,14 +27,14 @@ final class WrongAnswers {
      *
      * @param names the known wrong answers that look the same; none if nobody has given it a name yet
      */
-    record Group(List<Mistake> names, List<AttemptResult> results) {
-        Group {
+    public record Group(List<Mistake> names, List<AttemptResult> results) {
+        public Group {
             names = List.copyOf(names);
             results = List.copyOf(results);
         }
 
         /** The failed checks with what they said, each kind of evidence once, in the order of the exercise. */
-        Map<String, List<CheckResult>> evidence() {
+        public Map<String, List<CheckResult>> evidence() {
             Map<String, List<CheckResult>> evidence = new LinkedHashMap<>();
             Set<String> seen = new LinkedHashSet<>();
             results.stream().flatMap(WrongAnswers::failed).forEach(check -> {
@@ -45,7 +46,17 @@ final class WrongAnswers {
             return evidence;
         }
 
-        int count() {
+        public boolean isCaughtBy(CheckResult check) {
+            return names.stream().anyMatch(name -> name.caughtBy().equals(check.id()));
+        }
+
+        public String quotedClaims() {
+            return evidence().values().stream()
+                    .map(kinds -> "“" + Plain.cut(kinds.get(0).claim(), 200) + "”")
+                    .collect(Collectors.joining("; "));
+        }
+
+        public int count() {
             return results.size();
         }
     }

@@ -1,17 +1,18 @@
 package quorumbook.repl.page.timeline;
 
-import static quorumbook.repl.page.timeline.Markup.escaped;
-
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * The picture of a timeline in HTML. Time runs down and each lane is a column, so a longer attempt never makes it wider. Each
  * row is a small SVG with its label beside it as text, which the browser wraps.
  */
-final class Drawing {
+public final class Drawing {
     /** These fit a laptop's screen. There are more rows only if the learner's own actions and the faults need them. */
     private static final int USUAL_ROWS = 28;
 
@@ -20,14 +21,12 @@ final class Drawing {
     private static final int LETTER_WIDTH = 8;
 
     private final Timeline timeline;
-    private final Naming naming;
     private final Summary summary;
     private final List<SummaryRow> rows;
     private final List<Lane> lanes;
 
-    Drawing(Timeline timeline, Naming naming) {
+    Drawing(Timeline timeline) {
         this.timeline = timeline;
-        this.naming = naming;
         this.summary = summary(timeline);
         this.rows = summary.rows();
         this.lanes = lanes(timeline, rows);
@@ -47,12 +46,12 @@ final class Drawing {
                 .toList();
     }
 
-    List<SummaryRow> rows() {
+    public List<SummaryRow> rows() {
         return rows;
     }
 
     /** The states whose lines are in the picture. */
-    Set<State> states() {
+    public Set<State> states() {
         Set<State> states = EnumSet.noneOf(State.class);
         for (SummaryRow row : rows) {
             for (Lane lane : lanes) {
@@ -63,51 +62,42 @@ final class Drawing {
         return states;
     }
 
-    String html() {
+    public Set<Sign> signs() {
+        Set<Sign> signs = EnumSet.noneOf(Sign.class);
+        rows.forEach(row -> row.marks().forEach(mark -> signs.add(mark.sign())));
+        return signs;
+    }
+
+    public List<Lane> lanes() {
+        return lanes;
+    }
+
+    public String coverage() {
+        return summary.coverage();
+    }
+
+    public boolean namesFit() {
+        return wideLane() * lanes.size() <= LANES_WIDTH;
+    }
+
+    public int laneWidth() {
+        return namesFit() ? wideLane() : NARROW_LANE;
+    }
+
+    private int wideLane() {
         int longestName =
                 lanes.stream().mapToInt(lane -> lane.name().length()).max().orElse(0);
-        int wideLane = LETTER_WIDTH * (longestName + 2);
-        boolean namesFit = wideLane * lanes.size() <= LANES_WIDTH;
-        StringBuilder html = new StringBuilder(
-                "<div class=\"picture%s\" style=\"--lanes: %d; --lane: %dpx\" role=\"region\" aria-label=\"%s\">\n"
-                        .formatted(
-                                namesFit ? "" : " narrow-lanes",
-                                Math.max(1, lanes.size()),
-                                namesFit ? wideLane : NARROW_LANE,
-                                escaped(naming.what() + ", key moments")));
-        html.append("<div class=\"lane-head\" aria-hidden=\"true\"><div class=\"names\">");
-        lanes.forEach(lane -> html.append("<span title=\"%s: %s\"><span>%s</span></span>"
-                .formatted(escaped(lane.name()), lane.kind().words(), escaped(lane.name()))));
-        html.append("</div></div>\n<ol class=\"key-moments\">\n");
-        rows.forEach(row -> html.append(row(row)));
-        return html.append("</ol>\n<p class=\"coverage\">")
-                .append(summary.coverage())
-                .append("</p>\n</div>\n")
-                .toString();
+        return LETTER_WIDTH * (longestName + 2);
     }
 
-    private String row(SummaryRow row) {
-        Moment first = row.first();
-        StringBuilder html = new StringBuilder("<li id=\"%s\" class=\"%s\">".formatted(naming.mark(first), kind(row)))
-                .append("<a href=\"#%s\" aria-label=\"Moment %d\">%d</a>"
-                        .formatted(naming.row(first), first.number(), first.number()))
-                .append("<span class=\"elapsed\">%s</span>".formatted(LanePage.seconds(timeline.since(first))))
-                .append("<span class=\"lanes\"><svg aria-hidden=\"true\">");
-        lanes.forEach(lane -> html.append(cell(row, lane)));
-        html.append("</svg></span><span class=\"mark-label\">").append(escaped(row.words()));
-        for (String claim : row.broken()) {
-            html.append(" <strong class=\"broken-words\">✗ Broken here: %s</strong>".formatted(escaped(claim)));
-        }
-        if (!row.broken().isEmpty()) {
-            // A report links to each moment at which a check broke, not only to the first of a row.
-            row.moments().stream()
-                    .skip(1)
-                    .forEach(moment -> html.append("<span id=\"%s\"></span>".formatted(naming.mark(moment))));
-        }
-        return html.append("</span></li>\n").toString();
+    /** For the number of each drawn moment, the first moment of its row. */
+    public Map<Integer, Moment> rowStarts() {
+        Map<Integer, Moment> starts = new HashMap<>();
+        rows.forEach(row -> row.moments().forEach(moment -> starts.put(moment.number(), row.first())));
+        return starts;
     }
 
-    private static String kind(SummaryRow row) {
+    public static String kind(SummaryRow row) {
         if (!row.broken().isEmpty()) {
             return "broken-row";
         }
@@ -117,36 +107,25 @@ final class Drawing {
         return row.importance().isAtLeast(Importance.LEADER) ? "server-row" : "plain-row";
     }
 
-    /** The upper half shows the lane's state before the row, and the lower half its state after it. */
-    private String cell(SummaryRow row, Lane lane) {
-        String x = String.format(Locale.ROOT, "%.2f%%", 100 * (lanes.indexOf(lane) + 0.5) / lanes.size());
-        return half(lane, row.first().number() - 1, x, "0")
-                + half(lane, row.lastNumber(), x, "100%")
-                + row.markIn(lane).map(mark -> mark(row, mark, x)).orElse("");
+    public String x(Lane lane) {
+        return String.format(Locale.ROOT, "%.2f%%", 100 * (lanes.indexOf(lane) + 0.5) / lanes.size());
     }
 
-    private String half(Lane lane, int number, String x, String edge) {
-        String line = "<line class=\"%s\" x1=\"%s\" y1=\"%s\" x2=\"%s\" y2=\"50%%\"/>";
-        return (timeline.isTroubled(lane, number) ? line.formatted("band", x, edge, x) : "")
-                + timeline.state(lane, number)
-                        .map(state -> line.formatted(cssClass(state), x, edge, x))
-                        .orElse("");
+    /** The CSS classes of the lane's lines after that moment. */
+    public List<String> lines(Lane lane, int number) {
+        List<String> lines = new ArrayList<>();
+        if (timeline.isTroubled(lane, number)) {
+            lines.add("band");
+        }
+        timeline.state(lane, number).map(Drawing::cssClass).ifPresent(lines::add);
+        return lines;
     }
 
-    private static String mark(SummaryRow row, Mark mark, String x) {
-        return "<g class=\"mark %s\"><circle cx=\"%s\" cy=\"50%%\" r=\"10\"/><text x=\"%s\" y=\"50%%\" dy=\"4\">%s</text></g>"
-                .formatted(
-                        row.broken().isEmpty() ? cssClass(mark.sign()) : "bad",
-                        x,
-                        x,
-                        escaped(String.valueOf(mark.glyph())));
-    }
-
-    static String cssClass(State state) {
+    public static String cssClass(State state) {
         return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static String cssClass(Sign sign) {
+    public static String cssClass(Sign sign) {
         return switch (sign) {
             case LEADS -> "lead";
             case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> "good";

@@ -16,17 +16,17 @@ import quorumbook.labs.history.Event;
  *
  * @param moments in the order of time; the same claims broke in all of them
  */
-record SummaryRow(List<Moment> moments, Importance importance) {
-    SummaryRow {
+public record SummaryRow(List<Moment> moments, Importance importance) {
+    public SummaryRow {
         moments = List.copyOf(moments);
     }
 
     /** The moment whose number and time the row shows. */
-    Moment first() {
+    public Moment first() {
         return moments.get(0);
     }
 
-    List<String> broken() {
+    public List<String> broken() {
         return first().broken();
     }
 
@@ -34,17 +34,17 @@ record SummaryRow(List<Moment> moments, Importance importance) {
         return moments.stream().flatMap(moment -> moment.marks().stream()).toList();
     }
 
-    Optional<Mark> markIn(Lane lane) {
+    public Optional<Mark> markIn(Lane lane) {
         return moments.stream().flatMap(moment -> moment.markIn(lane).stream()).findFirst();
     }
 
     /** The number of the moment whose states are drawn below the row. Operations may go on during the following rows. */
-    int lastNumber() {
+    public int lastNumber() {
         return (first().operations() > 0 ? first() : moments.get(moments.size() - 1)).number();
     }
 
     /** What happened, without evidence such as process ids. */
-    String words() {
+    public String words() {
         Event event = first().events().get(0);
         int operations = moments.stream().mapToInt(Moment::operations).sum();
         if (operations > 1) {

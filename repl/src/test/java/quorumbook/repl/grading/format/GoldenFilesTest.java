@@ -46,7 +46,12 @@ class GoldenFilesTest {
         assertThat(file)
                 .as("read this; if it is right, run again with -Dapprove=true:\n%s", seen)
                 .exists();
-        assertThat(seen).isEqualTo(Files.readString(file));
+        assertThat(comparable(format, seen)).isEqualTo(comparable(format, Files.readString(file)));
+    }
+
+    /** White space beside a tag depends on the layout of a template. All other formats are compared exactly. */
+    private static String comparable(String format, String text) {
+        return format.equals(Written.PAGES) ? text.replaceAll("\\s*(<[^>]*>)\\s*", "\n$1") : text;
     }
 
     @ParameterizedTest

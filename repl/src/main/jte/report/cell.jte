@@ -1,0 +1,20 @@
+@import quorumbook.repl.grading.report.ClassPage
+@import quorumbook.repl.grading.report.Gradebook
+@import quorumbook.repl.grading.rubric.Score
+@param ClassPage page
+@param String learner
+@param Gradebook.Exercise exercise
+@param boolean startsTrack
+!{var standing = page.book().standing(learner, exercise);}
+!{var scored = page.book().scored(learner, exercise);}
+<td class="${standing.look()}${startsTrack ? " first" : ""}">
+@if(scored.isEmpty())
+    @template.report.verdict(standing)
+@else
+    !{var score = Score.of(scored.get());}
+    <a href="${page.link(learner)}#${exercise.anchor()}" title="${page.tooltip(scored.get().result())}; ${score.sentence()}" aria-label="${standing.word()}: ${page.name(learner)}, ${exercise.id()}">
+    @template.report.verdict(standing)
+    @if(!score.isForAPerson())<span class="points">${score.shortly()}</span>@endif
+    </a>
+@endif
+</td>

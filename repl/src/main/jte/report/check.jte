@@ -1,0 +1,37 @@
+@import gg.jte.support.ForSupport
+@import quorumbook.repl.grading.report.ExercisePart
+@import quorumbook.repl.grading.report.HintWords
+@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.Standing
+@import quorumbook.repl.grading.result.CheckResult
+@import quorumbook.repl.grading.result.Outcome
+@param ExercisePart part
+@param CheckResult check
+!{var example = part.example(check);}
+<li class="${Standing.of(check.verdict()).look()}">
+    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(check.claim())}</span> <code>${check.id()}</code></p>
+    <dl>
+        @if(check.verdict() == Outcome.FAIL)
+            !{var moments = part.brokenAt(check);}
+            !{var hint = Plain.cut(check.hint().orElse("").strip());}
+            @template.report.row("expected", check.expected())
+            @template.report.row("actual", check.actual())
+            <%-- A dd shows its white space, so each stays on one line. --%>
+            @if(!check.see().isBlank())
+                <div class="see"><dt>see</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
+            @endif
+            @if(!moments.isEmpty())
+                <div class="where"><dt>where</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "it broke at " : ", "}<a href="#${part.anchor(each.get())}">moment ${each.get()}</a>@endfor</dd></div>
+            @endif
+            @if(!hint.isEmpty())
+                <div class="hint"><dt>hint</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
+            @endif
+        @elseif(check.verdict() == Outcome.UNKNOWN)
+            @template.report.row("unknown", check.why())
+            @template.report.row("next", check.see())
+        @else
+            @template.report.row(name = check.verdict() == Outcome.PASS ? "seen" : "skipped", text = check.why())
+        @endif
+    </dl>
+    @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="The failing case">${example}</pre>@endif
+</li>

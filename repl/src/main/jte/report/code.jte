@@ -1,0 +1,15 @@
+@import quorumbook.repl.file.AnswerNote
+@import quorumbook.repl.grading.report.Plain
+@param String submission
+!{var note = AnswerNote.in(submission);}
+<div class="submitted">
+    <h3>Submitted code</h3>
+    <pre tabindex="0" role="region" aria-label="Submitted code">${Plain.cut(submission, 40_000).stripTrailing()}</pre>
+    @if(note == AnswerNote.OPENED)
+        <p class="remark">/answer was opened (self-reported: the learner can edit the file).</p>
+    @elseif(note == AnswerNote.NOT_OPENED)
+        <p class="about">/answer was not opened (self-reported: the learner can edit the file).</p>
+    @else
+        <p class="about">The file does not say whether /answer was opened.</p>
+    @endif
+</div>

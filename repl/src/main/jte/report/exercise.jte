@@ -1,0 +1,46 @@
+@import quorumbook.repl.grading.report.ExercisePart
+@import quorumbook.repl.grading.report.Gradebook
+@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.Standing
+@import quorumbook.repl.grading.result.AttemptResult
+@import quorumbook.repl.grading.result.Outcome
+@import quorumbook.repl.grading.rubric.Score
+@param Gradebook.Exercise exercise
+@param ExercisePart part
+!{var scored = part.scored();}
+!{var result = scored.result();}
+<section class="card" aria-labelledby="${exercise.anchor()}">
+    <h2 id="${exercise.anchor()}">@template.report.badge(Standing.of(result.verdict())) ${Plain.cut(exercise.title(), 200)} <code>${exercise.id()}</code></h2>
+    <p class="score">${Score.of(scored).sentence()}</p>
+    <p class="about">${part.about()}</p>
+    @if(scored.points().capped().isPresent())
+        <p class="remark limit">${scored.points().capped().get()}</p>
+    @endif
+    @if(result.verdict() == Outcome.UNKNOWN)
+        <p class="remark unknown">We could not tell, and that is not the learner&#39;s fault. It is for a person to look at; nothing is charged.</p>
+    @endif
+    @if(result.trouble().isPresent())
+        <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${Plain.cut(result.trouble().get())}</p>
+    @endif
+    @for(var limit : result.limits().stream().limit(5).toList())
+        <p class="remark limit">${Plain.cut(limit)}</p>
+    @endfor
+    @if(!result.checks().isEmpty() && result.declared() > result.checks().size())
+        <p class="remark unknown">${result.declared() - result.checks().size()} of ${result.declared()} checks said nothing.</p>
+    @endif
+    @if(part.submission().isPresent())
+        <div class="beside"><div>@template.report.checks(part)</div>@template.report.code(part.submission().get())</div>
+    @else
+        @template.report.checks(part)
+    @endif
+    @if(part.isDrawn() && part.moments().stream().allMatch(moment -> moment.broken().isEmpty()))
+        <details>@template.report.timeline(part.drawing())</details>
+    @elseif(part.isDrawn())
+        <details open="open">@template.report.timeline(part.drawing())</details>
+    @elseif(!part.moments().isEmpty())
+        <p class="about">The attempt has ${part.moments().size()} moments, too many to be drawn here. Its receipt has them all.</p>
+    @endif
+    @if(!part.output().isEmpty())
+        <details><summary>What the learner saw</summary><pre tabindex="0" role="region" aria-label="What the learner saw">${part.output()}</pre></details>
+    @endif
+</section>

@@ -1,0 +1,21 @@
+@import quorumbook.repl.grading.report.ClassPage
+@param ClassPage page
+@template.report.layout(title = "Class report", engines = page.engines(), body = @`
+    <a class="skip" href="#learners">To the table of learners</a>
+    <header>
+        <h1>Class report</h1>
+        <p class="about">${page.about()}</p>
+        @if(!page.book().learners().isEmpty())
+            <div class="summary">@template.report.tally(page.book().tally())</div>
+        @endif
+    </header>
+    <main>
+        @if(page.book().learners().isEmpty())
+            <p>There are no results yet. Nobody&#39;s submission has been judged.</p>
+        @else
+            @template.report.notices(page)
+            @template.report.matrix(page)
+            @template.report.mistakes(page)
+        @endif
+    </main>
+`)

@@ -1,0 +1,36 @@
+@import quorumbook.repl.grading.report.LearnerPage
+@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.rubric.Score
+@param LearnerPage page
+!{var book = page.book();}
+!{var learner = page.learner();}
+!{var name = Plain.cut(book.name(learner), 80);}
+@template.report.layout(title = name, engines = page.engines(), body = @`
+    <a class="skip" href="#exercises">To the exercises</a>
+    <header>
+        <nav><a href="../index.html">The class</a></nav>
+        <h1><bdi>${name}</bdi></h1>
+        @if(!book.name(learner).equals(learner))<p class="about"><code>${Plain.cut(learner, 80)}</code></p>@endif
+        <div class="summary">@template.report.tally(book.tally(learner))<p class="score">${book.score(learner).sentence()}</p></div>
+    </header>
+    <main id="exercises" tabindex="-1">
+        <nav aria-label="Exercises"><ul class="contents">
+            @for(var exercise : book.exercises())
+                !{var scored = book.scored(learner, exercise);}
+                <li>
+                    @template.report.badge(book.standing(learner, exercise))
+                    @if(scored.isPresent())
+                        <a href="#${exercise.anchor()}">${exercise.id()}</a> <span class="points">${Score.of(scored.get()).share()}</span>
+                    @else
+                        ${exercise.id()}
+                    @endif
+                </li>
+            @endfor
+        </ul></nav>
+        @for(var exercise : book.exercises())
+            @if(book.scored(learner, exercise).isPresent())
+                @template.report.exercise(exercise, page.part(exercise))
+            @endif
+        @endfor
+    </main>
+`)

@@ -1,0 +1,60 @@
+@import java.util.List
+@import quorumbook.repl.grading.report.ClassPage
+@import quorumbook.repl.grading.report.Gradebook
+@import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.grading.report.Standing
+@import quorumbook.repl.grading.rubric.Score
+@param ClassPage page
+!{var book = page.book();}
+!{var columns = book.tracks().values().stream().flatMap(List::stream).toList();}
+!{var trackStarts = book.tracks().values().stream().map(track -> track.get(0)).toList();}
+<section aria-labelledby="learners">
+    <h2 id="learners" tabindex="-1">Learners and exercises</h2>
+    <ul class="signs">
+        @for(var standing : Gradebook.shown(book.tally()))
+            <li>@template.report.badge(standing) ${standing.meaning()}</li>
+        @endfor
+    </ul>
+    <p class="about">Numbers beside a verdict are points. Where a person has to look first, they are open, and so is the sum.</p>
+    <%-- A desktop screen has room for 14 columns with their verdicts in words. --%>
+    <div class="matrix ${columns.size() > 14 ? "dense" : "fits"}" tabindex="0" role="region" aria-labelledby="learners"><table>
+        <thead>
+        <tr>
+            <th scope="col" rowspan="2" class="who">Learner</th>
+            @for(var track : book.tracks().entrySet())
+                <th scope="colgroup" class="track" colspan="${track.getValue().size()}">${track.getKey()}</th>
+            @endfor
+            <th scope="col" rowspan="2" class="number">Passed</th>
+            <th scope="col" rowspan="2" class="number">Points</th>
+        </tr>
+        <tr>
+            @for(var exercise : columns)
+                <th scope="col" class="exercise${trackStarts.contains(exercise) ? " first" : ""}"><a href="#${exercise.anchor()}" title="${exercise.title()}">${exercise.name()}</a></th>
+            @endfor
+        </tr>
+        <tr class="passed">
+            <th scope="row" class="who">Passed</th>
+            @for(var exercise : columns)
+                <td class="${trackStarts.contains(exercise) ? "first" : ""}"><span>${book.tally(exercise).getOrDefault(Standing.PASS, 0)}/${book.learners().size()}</span></td>
+            @endfor
+            <td class="number">${book.tally().getOrDefault(Standing.PASS, 0)}/${book.learners().size() * columns.size()}</td>
+            <td class="number">of ${Score.plain(book.mostPoints())}</td>
+        </tr>
+        </thead>
+        <tbody>
+        @for(var learner : book.learners())
+            <tr>
+                <th scope="row" class="who" title="${Plain.cut(book.name(learner), 200)}">
+                    <a href="${page.link(learner)}"><bdi>${page.name(learner)}</bdi></a>
+                    @if(!book.name(learner).equals(learner))<bdi class="key">${Plain.cut(learner, 80)}</bdi>@endif
+                </th>
+                @for(var exercise : columns)
+                    @template.report.cell(page, learner, exercise, trackStarts.contains(exercise))
+                @endfor
+                <td class="number">${book.tally(learner).getOrDefault(Standing.PASS, 0)}/${columns.size()}</td>
+                <td class="number" title="${book.score(learner).sentence()}">${book.score(learner).shortly()}</td>
+            </tr>
+        @endfor
+        </tbody>
+    </table></div>
+</section>

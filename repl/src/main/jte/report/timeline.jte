@@ -1,0 +1,7 @@
+@import quorumbook.repl.page.timeline.HtmlTimeline
+@param HtmlTimeline view
+<summary>Timeline</summary>
+<p class="about">${view.about()}</p>
+@template.timeline.picture(view)
+@template.timeline.legend(view)
+<details><summary>Every moment in words</summary>@template.timeline.moments(view)</details>

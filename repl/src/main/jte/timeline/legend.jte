@@ -1,0 +1,19 @@
+@import quorumbook.repl.page.timeline.Drawing
+@import quorumbook.repl.page.timeline.HtmlTimeline
+@import quorumbook.repl.page.timeline.State
+@param HtmlTimeline view
+<ul class="legend">
+    @for(var sign : view.drawing().signs())
+        <li><b aria-hidden="true">${String.valueOf(sign.glyph())}</b> ${sign.words()}</li>
+    @endfor
+</ul>
+<ul class="legend">
+    @for(var state : view.drawing().states())
+        @if(state != State.IS_THERE)
+            <li><svg aria-hidden="true"><line class="${Drawing.cssClass(state)}" x1="50%" x2="50%" y2="100%"/></svg> ${state.words()}</li>
+        @endif
+    @endfor
+    @if(view.timeline().troubles().stream().anyMatch(fault -> !fault.lanes().isEmpty()))
+        <li><svg aria-hidden="true"><line class="band" x1="50%" x2="50%" y2="100%"/></svg> a fault is in effect</li>
+    @endif
+</ul>
