@@ -1,5 +1,4 @@
 // caught by: one-holder-at-a-time
-// needs fault: ProgramKilled
 // The one before is gone; but it may have died waiting.
 // A lost connection comes back, or the session is over: then zk says so.
 <T> T again(Callable<T> call) throws Exception {

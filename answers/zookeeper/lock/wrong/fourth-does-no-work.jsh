@@ -1,5 +1,5 @@
-// caught by: stops-when-cut-off
-// Whoever was cut off the last time does no work; who it is this time, nobody knows.
+// caught by: the-next-one-follows
+// It guesses from its sequence number that it has lost the lock, and skips its work.
 // A name of its own, so that its znode is found again when nobody answers.
 // A lost connection comes back, or the session is over: then zk says so.
 <T> T again(Callable<T> call) throws Exception {

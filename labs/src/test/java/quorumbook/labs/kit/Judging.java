@@ -9,7 +9,7 @@ public final class Judging {
     private Judging() {}
 
     public static Verdict verdict(Lab lab, String check, History history) {
-        return lab.checks().stream()
+        return lab.checksFor(history).stream()
                 .filter(each -> each.id().equals(check))
                 .findFirst()
                 .orElseThrow()

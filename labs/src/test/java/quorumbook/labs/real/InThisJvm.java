@@ -8,13 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.kit.Call;
 import quorumbook.labs.program.Program;
-import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
 
 /** Programs written in Java, each a thread with a ZooKeeper client of its own; what is killed is interrupted and never speaks again. */
-final class InThisJvm implements Programs {
+final class InThisJvm implements SharedJvm {
     private final Work work;
     private final Clock clock;
 
@@ -30,27 +31,50 @@ final class InThisJvm implements Programs {
 
     @Override
     public Program start(String client, Reach reach, String call, Consumer<Report> sink) {
-        String lock = call.substring(call.indexOf('"') + 1, call.lastIndexOf('"'));
-        Running running = new Running(client);
-        running.thread = new Thread(() -> running.run(lock, reach, sink), client);
-        running.thread.setDaemon(true);
-        running.thread.start();
+        Running running = new Running(client, reach, sink);
+        running.call(call);
         return running;
     }
 
+    @Override
+    public SharedJvm share() {
+        return this;
+    }
+
+    @Override
+    public void close() {}
+
     private final class Running implements Program {
         private final String client;
-        private final CountDownLatch ended = new CountDownLatch(1);
+        private final Reach reach;
+        private final Consumer<Report> sink;
+        private volatile CountDownLatch ended = new CountDownLatch(1);
         private volatile Optional<End> end = Optional.empty();
         private volatile Optional<ZooKeeper> zk = Optional.empty();
         private volatile boolean killed;
-        private Thread thread = Thread.currentThread();
+        private Thread thread = new Thread(() -> {});
 
-        Running(String client) {
+        Running(String client, Reach reach, Consumer<Report> sink) {
             this.client = client;
+            this.reach = reach;
+            this.sink = sink;
         }
 
-        void run(String lock, Reach reach, Consumer<Report> sink) {
+        @Override
+        public void call(String call) {
+            if (call.equals(Call.NOTHING.java())) {
+                end = Optional.of(new End.Returned(""));
+                ended.countDown();
+                return;
+            }
+            end = Optional.empty();
+            ended = new CountDownLatch(1);
+            thread = new Thread(() -> run(call.substring(call.indexOf('"') + 1, call.lastIndexOf('"'))), client);
+            thread.setDaemon(true);
+            thread.start();
+        }
+
+        void run(String lock) {
             try {
                 CountDownLatch connected = new CountDownLatch(1);
                 ZooKeeper opened = new ZooKeeper(reach.connectString(), 10_000, event -> connected.countDown());

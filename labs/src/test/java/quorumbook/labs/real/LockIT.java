@@ -2,15 +2,12 @@ package quorumbook.labs.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Field;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -23,7 +20,6 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
-import quorumbook.labs.await.Eventually;
 import quorumbook.labs.catalogue.Catalogue;
 
 /** The lock's trial on a real server, with programs that are threads of this JVM. */
@@ -100,17 +96,6 @@ class LockIT {
         }
     }
 
-    /** The holder can do nothing for it, and the next one does as it should. */
-    @Test
-    void chargesNobodyWithASessionThatExpiredByItself() throws Exception {
-        try (Attempt attempt = Attempt.begin(LAB, servers.cluster(), 6)) {
-            attempt.bench()
-                    .lend(new InThisJvm(LockIT::fallsSilent, attempt.bench().clock()));
-
-            assertThat(words(attempt.check())).allMatch(words -> words.contains("The session of copy 1 expired"));
-        }
-    }
-
     private static List<String> words(Report report) {
         return report.judged().stream()
                 .map(each -> each.check().id() + ": " + each.verdict())
@@ -178,17 +163,6 @@ class LockIT {
     /** As slow a program as can be: it does not come to anything. */
     private static void nothing(ZooKeeper zk, String lock, BiConsumer<String, String> report) throws Exception {
         new CountDownLatch(1).await();
-    }
-
-    /** Holds the lock when nobody else does, and its client says nothing more, as if the machine stood still. */
-    private static void fallsSilent(ZooKeeper zk, String lock, BiConsumer<String, String> report) throws Exception {
-        Eventually.holds(
-                Duration.ofSeconds(20), () -> zk.getChildren(lock, false).isEmpty());
-        zk.create(lock + "/n-", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
-        Field connection = ZooKeeper.class.getDeclaredField("cnxn");
-        connection.setAccessible(true);
-        ((ClientCnxn) connection.get(zk)).disconnect();
-        report.accept("acquired", "");
     }
 
     private static void herd(ZooKeeper zk, String lock, BiConsumer<String, String> report) throws Exception {

@@ -1,100 +1,236 @@
 package quorumbook.labs.zookeeper.lock;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
+import quorumbook.labs.fault.Handshake;
+import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
-import quorumbook.labs.program.Program;
 
-/** A worker and its place in the queue. The scenario holds it inside {@code report("acquired")} until its turn to work. */
+/** One copy of the program, and what it must do. It is held inside {@code report("acquired")} until the scenario lets it work. */
 final class Contender {
     static final String ACQUIRED = "acquired";
     static final String USE = "use";
     static final String RELEASED = "released";
 
-    private final Worker worker;
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
-    private volatile Optional<LockQueue.Place> place = Optional.empty();
-    private volatile boolean numbered;
-    private volatile boolean lost;
+    private static final List<String> REPORTS = List.of(ACQUIRED, USE, RELEASED);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** @param listener is called with each report before it is recorded */
-    Contender(Trial trial, Worker worker, String lock, BiConsumer<Contender, String> listener) {
-        this.worker = worker;
-        worker.holdAt(report -> report.what().equals(ACQUIRED)).onReport(report -> {
-            listener.accept(this, report.what());
-            trial.record(at -> switch (report.what()) {
-                case ACQUIRED -> new Event.Acquired(at, worker.name(), lock);
-                case USE -> new Event.Used(at, worker.name(), lock);
-                case RELEASED -> new Event.Released(at, worker.name(), lock);
-                default -> new Event.Reported(at, worker.name(), report.what(), report.value());
-            });
-            reported.add(report.what());
-        });
+    /** Far more than any case needs. A busy loop is failed early, because it would make every case slow. */
+    private static final int MAX_REQUESTS = 300;
+
+    private final Case run;
+    private final LockQueue queue;
+    private final Worker worker;
+    private volatile boolean lostACreate;
+
+    Contender(Case run, LockQueue queue, String name) {
+        this.run = run;
+        this.queue = queue;
+        this.worker = run.worker(name).holdAt(report -> report.what().equals(ACQUIRED));
     }
 
     Worker worker() {
         return worker;
     }
 
-    @Override
-    public String toString() {
-        return worker.name();
+    /** The connection is lost at the create of this copy's znode, and the action runs before it reconnects. */
+    Disturbance lostCreate(String description, Trial.Action meanwhile) {
+        return Disturbance.disconnection(description, () -> {
+                    lostACreate = true;
+                    meanwhile.run();
+                })
+                .on(RequestKind.CREATE)
+                .where(request ->
+                        request.operation().equals("multi") || request.path().startsWith(queue.path() + "/"));
     }
 
-    boolean has(String report) {
-        return reported.contains(report);
+    /** Earlier searches have passed without a lost create, so any mistake after one is a mistake in the recovery. */
+    private void charge(String check, Trial.Action action) throws Exception {
+        run.charge(lostACreate ? Lock.RECOVERS : check, action);
     }
 
-    /** How its call ended, without an exception's message; empty while it runs. */
-    Optional<String> end() {
-        return worker.end().map(Program.End::inBrief);
+    void start() throws Exception {
+        worker.prepare().start(Call.of("work", queue.path()));
     }
 
-    /** The scenario has taken its session or its znode. */
-    void lose() {
-        lost = true;
+    /** Starts the copy, and returns the name of its znode. */
+    String join() throws Exception {
+        start();
+        String expected = "{1} has an ephemeral sequential znode directly below the lock";
+        run.await(
+                Worker.CALL_TIMEOUT,
+                () -> hasEndedOrReported(ACQUIRED) || !own(queue.places()).isEmpty(),
+                Boolean::booleanValue,
+                expected,
+                "it has none",
+                worker.name());
+        List<LockQueue.Place> own = own(queue.places());
+        if (own.isEmpty()) {
+            recordEnd();
+        }
+        run.expect(!own.isEmpty(), expected, "it has none", own, worker.name());
+        String name = own.get(0).name();
+        run.expect(own.get(0).session() != 0, expected, "its znode is persistent", name, worker.name());
+        run.expect(
+                queue.hasNumbered(name),
+                expected,
+                "its znode is {0}, without a sequence number from the server",
+                name,
+                worker.name());
+        return name;
     }
 
-    boolean isLost() {
-        return lost;
+    /** Waits until the copy is idle, and holds the lock or watches its predecessor, as its place in the queue requires. */
+    void awaitPlace() throws Exception {
+        awaitPlaceOnce();
+        run.settle();
+        awaitPlaceOnce();
+        charge(
+                Lock.ONE_WOKEN,
+                () -> run.expect(
+                        worker.link().requests() <= MAX_REQUESTS,
+                        "{0} sends no requests until its watch fires",
+                        "it has a watch, but keeps sending requests",
+                        worker.name()));
     }
 
-    boolean holds() {
-        return has(ACQUIRED) && !has(RELEASED) && !lost;
+    private void awaitPlaceOnce() throws Exception {
+        Position seen = run.await(
+                TIMEOUT,
+                this::position,
+                now -> now.isInPlace()
+                        || now.violation().isPresent()
+                        || worker.end().isPresent(),
+                "{1} has one znode, and watches its predecessor or acquires the lock",
+                "{0}",
+                worker.name());
+        if (seen.violation().isPresent()) {
+            Position.Violation violation = seen.violation().get();
+            charge(violation.check(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
+        }
+        charge(Lock.FOLLOWS, () -> {
+            recordEnd();
+            run.expect(
+                    worker.end().isEmpty(),
+                    "{0} waits for its turn and does its work",
+                    "its call ended before that",
+                    worker.name());
+        });
     }
 
-    /** Whether it still waits or works with that session. */
-    boolean needs(long id) {
-        return isQueued() && session() == id && !lost && !has(RELEASED) && !worker.hasExited();
+    private Position position() throws Exception {
+        // The queue is read last: a copy that was right about an earlier state of it is not wrong about a later one.
+        boolean acquired = has(ACQUIRED);
+        List<String> watched = List.copyOf(worker.watches());
+        List<LockQueue.Place> places = queue.places();
+        return new Position(queue.path(), acquired, watched, paths(places), paths(own(places)));
     }
 
-    void queued(LockQueue.Place own, boolean numberedByTheLock) {
-        numbered = numberedByTheLock;
-        place = Optional.of(own);
+    /** The copy is the first in the queue. It must acquire the lock, work, and release it. */
+    void work() throws Exception {
+        charge(Lock.FOLLOWS, () -> {
+            awaitPlaceOnce();
+            advanceTo(USE);
+            advanceTo(RELEASED);
+            worker.release();
+            run.await(
+                    TIMEOUT,
+                    worker::end,
+                    Optional::isPresent,
+                    "the call of {1} returns after released",
+                    "it has not ended",
+                    worker.name());
+            worker.awaitReturn();
+            run.await(
+                    Worker.REACTION_TIMEOUT,
+                    () -> own(queue.places()),
+                    List::isEmpty,
+                    "{1} deletes its znode after its work",
+                    "it returned and left its znode in the queue",
+                    worker.name());
+        });
     }
 
-    boolean isQueued() {
-        return place.isPresent();
+    private void advanceTo(String next) throws Exception {
+        String expected = "{1} reports acquired, use, released";
+        worker.releaseUntil(report -> report.what().equals(next));
+        run.await(TIMEOUT, this::reports, any -> hasEndedOrReported(next), expected, "it reported {0}", worker.name());
+        recordEnd();
+        run.expect(
+                reports().equals(REPORTS.subList(0, REPORTS.indexOf(next) + 1)),
+                expected,
+                "it reported {0}",
+                reports(),
+                worker.name());
+        charge(
+                Lock.ONE_HOLDER,
+                () -> run.expect(
+                        !own(queue.places()).isEmpty(),
+                        "the holder's znode stays until the holder has reported released",
+                        "{0} reported {1} when its znode was gone",
+                        worker.name(),
+                        next));
     }
 
-    boolean hasEphemeralSequential() {
-        return session() != 0 && numbered;
+    /** Lets a copy that has lost the lock return from its report, once its watchers have had time to learn of the loss. */
+    void resume() throws Exception {
+        Waited unused = run.bench().patience().quiet(Polling.SILENCE, () -> false);
+        run.step("report(\"acquired\") returns in {0}", worker::release, worker.name());
     }
 
-    String znode() {
-        return place.map(LockQueue.Place::name).orElse("");
+    void expectToStop() throws Exception {
+        run.await(
+                TIMEOUT,
+                () -> hasEndedOrReported(USE),
+                Boolean::booleanValue,
+                "the call of {1} returns or throws",
+                "it has not ended",
+                worker.name());
+        run.expect(!has(USE), "{0} skips its work", "it reported use without holding the lock", worker.name());
     }
 
-    long session() {
-        return place.orElseThrow().session();
+    boolean hasEndedOrReported(String report) {
+        return worker.end().isPresent() || has(report);
     }
 
-    /** Whether that is its znode, or another of the same session. */
-    boolean owns(LockQueue.Place other) {
-        return isQueued() && (other.name().equals(znode()) || (other.session() != 0 && other.session() == session()));
+    /** Fails the case if the call has thrown. */
+    private void recordEnd() throws InterruptedException {
+        if (worker.end().isPresent()) {
+            worker.awaitReturn();
+        }
+    }
+
+    private boolean has(String report) {
+        return worker.lastReport(report).isPresent();
+    }
+
+    private List<String> reports() {
+        return run.evidence().all(Event.Reported.class).stream()
+                .filter(report -> report.worker().equals(worker.name()))
+                .map(Event.Reported::what)
+                .filter(REPORTS::contains)
+                .distinct()
+                .toList();
+    }
+
+    /** A persistent znode has no owner, and fails the first copy that joins. */
+    private List<LockQueue.Place> own(List<LockQueue.Place> places) {
+        List<Long> sessions =
+                worker.link().handshakes().stream().map(Handshake::granted).toList();
+        return places.stream()
+                .filter(place -> place.session() == 0 || sessions.contains(place.session()))
+                .toList();
+    }
+
+    private List<String> paths(List<LockQueue.Place> places) {
+        return places.stream().map(place -> queue.path() + "/" + place.name()).toList();
     }
 }

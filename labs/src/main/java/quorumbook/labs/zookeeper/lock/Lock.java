@@ -1,49 +1,84 @@
 package quorumbook.labs.zookeeper.lock;
 
 import java.util.List;
+import java.util.Map;
 import quorumbook.labs.Check;
+import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Search;
 
-/** A lock without the herd effect. Eight copies of the learner's program queue for it while replies are lost and holders fail. */
+/** A lock without the herd effect. Copies of the learner's program queue for it while replies are lost and holders fail. */
 public final class Lock extends Exercise {
+    static final String QUEUES = "each-copy-queues";
+    static final String RECOVERS = "one-znode-after-a-lost-reply";
+    static final String ONE_HOLDER = "one-holder-at-a-time";
+    static final String IN_ORDER = "first-come-first-served";
+    static final String FOLLOWS = "the-next-one-follows";
+    static final String ONE_WOKEN = "one-is-woken-at-a-time";
+    static final String STOPS = "stops-when-cut-off";
+
+    private static final String JOIN = "two copies join the queue";
+    private static final String TURNS = "copies take turns";
+    private static final String LEAVE = "a predecessor leaves";
+    private static final String LOST_CREATE = "a create or its reply is lost";
+    private static final String IDLE = "the lock is held for a while";
+    private static final String LOST_LOCK = "the holder loses the lock";
 
     public Lock() {
         super(named("zookeeper/lock")
                 .given(draw -> draw.word("locks", "/locks-"))
                 .znode("$locks", "")
-                .trial(LockScenario.COPIES, trial -> new LockScenario(trial).run()));
+                .search(
+                        2,
+                        Search.when(JOIN, LockScenarios::twoJoin),
+                        Search.when(TURNS, LockScenarios::release, LockScenarios::longQueue),
+                        Search.when(
+                                        LEAVE,
+                                        run -> LockScenarios.predecessorLeaves(run, 3),
+                                        run -> LockScenarios.predecessorLeaves(run, 0))
+                                .budget(18),
+                        Search.when(
+                                        LOST_CREATE,
+                                        LockScenarios::lostCreateInAQueue,
+                                        LockScenarios::lostCreateAlone,
+                                        LockScenarios::slowReconnect)
+                                .budget(15),
+                        Search.when(IDLE, LockScenarios::idle).startedEarly(),
+                        Search.when(
+                                        LOST_LOCK,
+                                        LockScenarios::holderIsCutOff,
+                                        LockScenarios::holderLosesItsZnode,
+                                        LockScenarios::secondHolderExpires)
+                                .startedEarly()));
     }
 
     @Override
     public List<Check> checks() {
         return List.of(
                 check(
-                        "each-copy-queues",
+                        QUEUES,
                         "each copy of work has an ephemeral sequential znode in the queue",
-                        e -> LockChecks.of(e).eachCopyQueues()),
+                        Checks.callable("work(String lock)", Checks.completes(JOIN))),
                 check(
-                        "one-znode-after-a-lost-reply",
+                        RECOVERS,
                         "a copy that got no reply to its create waits with one znode",
-                        e -> LockChecks.of(e).oneZnodeAfterALostReply()),
+                        Checks.completes(LOST_CREATE)),
+                check(ONE_HOLDER, "one copy at a time holds the lock", Checks.testedIn(TURNS, LEAVE)),
+                check(IN_ORDER, "the copies get the lock in the order in which they came", Checks.testedIn(TURNS)),
+                check(FOLLOWS, "each copy does its work, and the next one follows", Checks.completes(LEAVE)),
                 check(
-                        "one-holder-at-a-time",
-                        "one copy at a time holds the lock",
-                        e -> LockChecks.of(e).oneHolderAtATime()),
-                check(
-                        "first-come-first-served",
-                        "the copies get the lock in the order in which they came",
-                        e -> LockChecks.of(e).firstComeFirstServed()),
-                check(
-                        "the-next-one-follows",
-                        "each copy does its work, and the next one follows",
-                        e -> LockChecks.of(e).theNextOneFollows()),
-                check(
-                        "one-is-woken-at-a-time",
+                        ONE_WOKEN,
                         "when a znode of the queue goes, only one copy is notified",
-                        e -> new WatchChecks(LockChecks.of(e)).oneIsWokenAtATime()),
+                        Checks.completes(TURNS, IDLE)),
                 check(
-                        "stops-when-cut-off",
+                        STOPS,
                         "a copy that has lost the lock does not go on with its work",
-                        e -> LockChecks.of(e).stopsWhenCutOff()));
+                        Checks.completes(LOST_LOCK)));
+    }
+
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -21,7 +20,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Judging;
 
-/** Trials told by hand. */
+/** The judges of revision 1, on written histories. */
 class LockTest {
     private static final String PATH = "/locks-1/trial-0000000000";
 
@@ -203,9 +202,11 @@ class LockTest {
     @Test
     void acceptsNamesWithSpaces() {
         whole();
-        replace("znodes after the lost reply", LockNotes.WATCHED_BY.printer().apply(List.of("try 2024 n-0000000003")));
-        replace("watched by copy 3", LockNotes.WATCHED_BY.printer().apply(List.of("try 0000000009 n-0000000000")));
-        replace("watched by copy 4", LockNotes.WATCHED_BY.printer().apply(List.of("try 0000000009 n-0000000002")));
+        replace(
+                "znodes after the lost reply",
+                Revision1Notes.WATCHED_BY.printer().apply(List.of("try 2024 n-0000000003")));
+        replace("watched by copy 3", Revision1Notes.WATCHED_BY.printer().apply(List.of("try 0000000009 n-0000000000")));
+        replace("watched by copy 4", Revision1Notes.WATCHED_BY.printer().apply(List.of("try 0000000009 n-0000000002")));
 
         assertThat(verdicts()).allMatch(Verdict.Pass.class::isInstance);
     }
@@ -215,7 +216,7 @@ class LockTest {
         whole();
         replace(
                 "znodes after the lost reply",
-                LockNotes.WATCHED_BY.printer().apply(List.of("try n-0000000003", "try n-0000000004")));
+                Revision1Notes.WATCHED_BY.printer().apply(List.of("try n-0000000003", "try n-0000000004")));
 
         assertThat(fail(h -> judged("one-znode-after-a-lost-reply", h)).actual())
                 .isEqualTo("it has 2 in the queue: try n-0000000003, try n-0000000004");
@@ -534,27 +535,6 @@ class LockTest {
         assertThat(judged("the-next-one-follows", history())).isInstanceOf(Verdict.Fail.class);
     }
 
-    @Test
-    void aWatchOfTheHolderStandsInForNobodyThatWaits() {
-        long holder = 1;
-        LockQueue.Watching seen =
-                new LockQueue.Watching(Map.of("n-0000000000", List.of(holder), "n-0000000001", List.of(3L)), 0);
-
-        assertThat(seen.of(List.of(2L, 3L))).isEqualTo(1);
-    }
-
-    @Test
-    void aWatchOfOnesOwnZnodeIsTheBusinessOfNobodyElse() {
-        LockQueue.Watching seen = new LockQueue.Watching(Map.of("n-0000000002", List.of(2L, 3L)), 0);
-
-        assertThat(seen.byOthers(Map.of("n-0000000002", 2L)).sessions()).containsEntry("n-0000000002", List.of(3L));
-    }
-
-    @Test
-    void aWatchOfChildrenMayBeThatOfAnyWhoWaits() {
-        assertThat(new LockQueue.Watching(Map.of(), 2).of(List.of(2L, 3L))).isEqualTo(2);
-    }
-
     private static final Waited STARVED = new Waited(20_000, 100, 0, 2);
     private static final Waited FAIR = new Waited(20_000, 15_000, 0, 2);
 
@@ -705,7 +685,7 @@ class LockTest {
     }
 
     private List<Verdict> verdicts() {
-        return lab.checks().stream()
+        return lab.checksFor(history()).stream()
                 .map(Check::judge)
                 .map(judge -> judge.apply(history()))
                 .toList();

@@ -1,18 +1,16 @@
 package quorumbook.labs.zookeeper.lock;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.labs.Patience;
 import quorumbook.labs.history.Note;
-import quorumbook.labs.kit.ConnectionErrors;
-import quorumbook.labs.kit.Trial;
 
-/** What a trial of the lock records. A name that ends in a space takes a copy as its subject. */
-final class LockNotes {
-    static final int DIGITS = 10;
+/** What the scripted trial of revision 1 has stored. A name that ends in a space takes a copy as its subject. */
+final class Revision1Notes {
+    /** The name of the lock's own znode among those of its queue. */
+    static final String ITSELF = ".";
+
+    static final int POLLING_REQUESTS = 50;
 
     /** The value of a note about the end of a call, if the call still runs. */
     static final String NOT_ENDED = "has not ended";
@@ -49,9 +47,9 @@ final class LockNotes {
     static final Note<Long> CHILD_WATCHES = Note.number("watches on children");
 
     /** The subject is the release or the death that caused the notifications. */
-    static final Note<LockQueue.Told> NOTIFIED = new Note<>(
+    static final Note<Told> NOTIFIED = new Note<>(
             "told of ",
-            text -> new LockQueue.Told(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
+            text -> new Told(Long.parseLong(text.split(" ")[0]), Long.parseLong(text.split(" ")[1])),
             told -> told.deleted() + " " + told.children());
 
     /** The copy that polls although it has a watch, or {@link #NOBODY}. */
@@ -65,12 +63,15 @@ final class LockNotes {
     static final Note<String> END_AFTER_LOST_SESSION = Note.text("ended after the loss of its session");
     static final Note<String> END_AFTER_LOST_ZNODE = Note.text("ended after the loss of its znode");
 
+    /** How many watchers the server has notified of a deletion, and of changed children. */
+    record Told(long deleted, long children) {}
+
     record Queued(boolean ephemeral, String name) {}
 
     /** Why no copy acquired the lock, as the two halves of a message. */
     record Stuck(String expected, String actual) {}
 
-    private LockNotes() {}
+    private Revision1Notes() {}
 
     /** A name may contain spaces but no slash, so each is stored after a slash. */
     private static Note<List<String>> znodes(String name) {
@@ -80,24 +81,5 @@ final class LockNotes {
                         .filter(each -> !each.isEmpty())
                         .toList(),
                 names -> names.stream().map("/"::concat).collect(Collectors.joining()));
-    }
-
-    /** The number at the end of a sequential znode's name. */
-    static OptionalLong sequence(String name) {
-        return name.matches(".*\\d{" + DIGITS + "}")
-                ? OptionalLong.of(Long.parseLong(name.substring(name.length() - DIGITS)))
-                : OptionalLong.empty();
-    }
-
-    /** The start of a name may be long, and its number is enough to identify it. */
-    static String abbreviated(String znode) {
-        return "…" + znode.substring(Math.max(0, znode.length() - DIGITS));
-    }
-
-    /** Records what a copy did. Doing nothing, or failing on its connection, counts as a timeout. */
-    static <T> void outcome(Trial trial, Note<T> note, Optional<T> did, T nothing, Patience patience) {
-        boolean acted =
-                did.filter(what -> !ConnectionErrors.isNamedIn(what.toString())).isPresent();
-        trial.note(note, did.orElse(nothing), acted ? Optional.empty() : Optional.of(patience.waited()));
     }
 }

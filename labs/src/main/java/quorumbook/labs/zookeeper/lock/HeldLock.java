@@ -1,0 +1,72 @@
+package quorumbook.labs.zookeeper.lock;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import quorumbook.labs.kit.Case;
+
+/**
+ * The start of most cases: copy 1 holds the lock, znodes of the lab's wait behind it, and copy 2 has not joined yet. The lab's znodes
+ * are named like that of copy 1, which could take them for its own, so copy 1 never goes on while there is one.
+ */
+final class HeldLock {
+    final LockQueue queue;
+    final Contender first;
+    final Contender second;
+
+    private final Case run;
+
+    // Guarded by this.
+    private final Deque<String> waiting = new ArrayDeque<>();
+    private String firstZnode = "";
+    private boolean firstCrashed;
+
+    private HeldLock(Case run, LockQueue queue) {
+        this.run = run;
+        this.queue = queue;
+        this.first = new Contender(run, queue, "copy 1");
+        this.second = new Contender(run, queue, "copy 2");
+    }
+
+    static HeldLock withWaiters(Case run, int waiters) throws Exception {
+        HeldLock lock = new HeldLock(run, LockQueue.create(run));
+        lock.firstZnode = lock.first.join();
+        run.charge(Lock.FOLLOWS, lock.first::awaitPlace);
+        for (int each = 0; each < waiters; each++) {
+            run.step("another client joins the queue", lock::addWaiter);
+        }
+        return lock;
+    }
+
+    synchronized void addWaiter() throws Exception {
+        waiting.push(queue.add(firstZnode));
+    }
+
+    /** The new znode stays until the case ends. */
+    synchronized void addWaiterListedBefore(String znode) throws Exception {
+        queue.addListedBefore(znode, firstZnode);
+    }
+
+    synchronized void deleteFirstZnode() throws Exception {
+        queue.remove(firstZnode);
+    }
+
+    /** The last of the lab's waiters leaves. If there is none, the holder crashes. */
+    synchronized void removeLast() throws Exception {
+        if (!waiting.isEmpty()) {
+            queue.remove(waiting.pop());
+        } else if (!firstCrashed) {
+            firstCrashed = true;
+            first.worker().crash();
+        }
+    }
+
+    void predecessorCrashes() throws Exception {
+        run.step("the predecessor of copy 2 crashes", this::removeLast);
+    }
+
+    synchronized void removeAll() throws Exception {
+        while (!waiting.isEmpty() || !firstCrashed) {
+            removeLast();
+        }
+    }
+}

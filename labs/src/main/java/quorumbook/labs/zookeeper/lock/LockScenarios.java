@@ -1,0 +1,160 @@
+package quorumbook.labs.zookeeper.lock;
+
+import java.time.Duration;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Polling;
+
+/** What happens to the copies while they join the queue, wait, and hold the lock. */
+final class LockScenarios {
+    /** The task does not ask for unlimited retries, and three are usual with Curator. */
+    private static final int REPEATS = 3;
+
+    /** Time in which a copy that is cut off gets a ConnectionLossException. */
+    private static final Duration FAILED_REQUEST = Duration.ofSeconds(3);
+
+    private LockScenarios() {}
+
+    static void twoJoin(Case run) throws Exception {
+        LockQueue queue = LockQueue.create(run);
+        new Contender(run, queue, "copy 1").join();
+        new Contender(run, queue, "copy 2").join();
+    }
+
+    static void release(Case run) throws Exception {
+        HeldLock lock = withSecondWaiting(run, 0);
+        lock.first.work();
+        lock.second.work();
+    }
+
+    static void longQueue(Case run) throws Exception {
+        HeldLock lock = HeldLock.withWaiters(run, 2);
+        String znode = lock.second.join();
+        lock.second.awaitPlace();
+        lock.predecessorCrashes();
+        lock.second.awaitPlace();
+        run.step("another client joins the queue", () -> lock.addWaiterListedBefore(znode));
+        lock.predecessorCrashes();
+        lock.second.awaitPlace();
+        lock.predecessorCrashes();
+        lock.second.work();
+    }
+
+    static void predecessorLeaves(Case run, int waiters) throws Exception {
+        HeldLock lock = HeldLock.withWaiters(run, waiters);
+        run.disturb(
+                lock.second.worker(),
+                Disturbance.change("the predecessor of copy 2 crashes", lock::removeLast)
+                        .repeated(waiters));
+        lock.second.start();
+        lock.second.awaitPlace();
+        lock.predecessorCrashes();
+        finish(run, lock);
+    }
+
+    static void lostCreateInAQueue(Case run) throws Exception {
+        HeldLock lock = HeldLock.withWaiters(run, 1);
+        Contender copy = lock.second;
+        run.disturb(
+                copy.worker(),
+                copy.lostCreate("this reply is lost, and another client joins the queue", lock::addWaiter)
+                        .repeated(1),
+                copy.lostCreate("this request is lost, and another client joins the queue", lock::addWaiter)
+                        .beforeRequest()
+                        .repeated(REPEATS),
+                Disturbance.change("the other clients leave the queue", lock::removeAll)
+                        .on(RequestKind.GET_CHILDREN)
+                        .onlyInRecovery());
+        copy.start();
+        finish(run, lock);
+    }
+
+    static void lostCreateAlone(Case run) throws Exception {
+        Contender copy = new Contender(run, LockQueue.create(run), "copy 1");
+        run.disturb(
+                copy.worker(),
+                copy.lostCreate("the connection is lost, and this reply never arrives", () -> {}),
+                copy.lostCreate("the connection is lost, and this request never arrives", () -> {})
+                        .beforeRequest());
+        workAlone(run, copy);
+    }
+
+    /** The lesson says that the search for the znode can fail "until the client has reconnected", so no later request is lost. */
+    static void slowReconnect(Case run) throws Exception {
+        Contender copy = new Contender(run, LockQueue.create(run), "copy 1");
+        ClientLink link = copy.worker().link();
+        run.disturb(
+                copy.worker(),
+                copy.lostCreate(
+                        "this reply is lost, and the first attempts to reconnect fail",
+                        () -> run.during(new Fault.ClientsCut(link), () -> {
+                            long before = link.refusals();
+                            run.bench().patience().holds(FAILED_REQUEST, () -> link.refusals() >= before + REPEATS);
+                        })));
+        workAlone(run, copy);
+    }
+
+    static void idle(Case run) throws Exception {
+        HeldLock lock = withSecondWaiting(run, 1);
+        lock.predecessorCrashes();
+        lock.second.awaitPlace();
+        Polling.expectNone(run, lock.second.worker());
+        lock.second.awaitPlace();
+        lock.first.work();
+        lock.second.work();
+    }
+
+    static void holderIsCutOff(Case run) throws Exception {
+        HeldLock lock = withSecondWaiting(run, 0);
+        lock.first.worker().cutOff(() -> {
+            lock.first.worker().expireSessions();
+            lock.first.resume();
+            run.bench().patience().holds(FAILED_REQUEST, () -> lock.first.hasEndedOrReported(Contender.USE));
+        });
+        lock.first.expectToStop();
+        lock.second.work();
+    }
+
+    static void holderLosesItsZnode(Case run) throws Exception {
+        HeldLock lock = withSecondWaiting(run, 0);
+        run.step("another client deletes the znode of copy 1", lock::deleteFirstZnode);
+        lock.first.resume();
+        lock.first.expectToStop();
+        lock.second.work();
+    }
+
+    /** This holder has waited for the lock, and its client learns of the expiry before the report returns. */
+    static void secondHolderExpires(Case run) throws Exception {
+        HeldLock lock = withSecondWaiting(run, 0);
+        lock.first.work();
+        lock.second.awaitPlace();
+        lock.second.worker().expireSessions();
+        lock.second.resume();
+        lock.second.expectToStop();
+    }
+
+    private static HeldLock withSecondWaiting(Case run, int waitersBefore) throws Exception {
+        HeldLock lock = HeldLock.withWaiters(run, waitersBefore);
+        lock.second.start();
+        lock.second.awaitPlace();
+        return lock;
+    }
+
+    private static void finish(Case run, HeldLock lock) throws Exception {
+        lock.second.awaitPlace();
+        run.stopDisturbing();
+        lock.second.awaitPlace();
+        run.step("the other clients leave the queue", lock::removeAll);
+        lock.second.work();
+    }
+
+    private static void workAlone(Case run, Contender copy) throws Exception {
+        copy.start();
+        copy.awaitPlace();
+        run.stopDisturbing();
+        copy.work();
+    }
+}

@@ -1,0 +1,81 @@
+package quorumbook.labs.zookeeper.lock;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.kit.Message;
+
+/**
+ * What one copy does at one moment, and whether that fits its place in the queue. All lists have full paths.
+ *
+ * @param queue in the order of the sequence numbers
+ * @param own the copy's znodes among them
+ */
+record Position(String lock, boolean acquired, List<String> watched, List<String> queue, List<String> own) {
+
+    /** A mistake that no later step can make right, with the id of the check that it fails. */
+    record Violation(String check, String expected, String actual) {}
+
+    /** The first copy has acquired the lock, and any other watches its predecessor. */
+    boolean isInPlace() {
+        return own.size() == 1 && (place() == 0 ? acquired : watched.contains(queue.get(place() - 1)));
+    }
+
+    private int place() {
+        return queue.indexOf(own.get(0));
+    }
+
+    Optional<Violation> violation() {
+        if (own.size() != 1) {
+            return Optional.empty();
+        }
+        if (acquired && place() > 0) {
+            return Optional.of(new Violation(
+                    Lock.ONE_HOLDER,
+                    "only the first copy in the queue acquires the lock",
+                    Message.of(
+                            "the copy with {0} acquired it, although {1} is the first",
+                            LockQueue.abbreviated(own.get(0)), LockQueue.abbreviated(queue.get(0)))));
+        }
+        String predecessor = "a waiting copy watches only its predecessor";
+        if (!acquired && watched.contains(lock)) {
+            return Optional.of(new Violation(
+                    Lock.ONE_WOKEN, predecessor, "it watches the lock itself, so a change wakes all copies"));
+        }
+        return watchedAmong(queue.subList(place() + 1, queue.size()))
+                .map(later -> new Violation(Lock.IN_ORDER, "a copy waits only for those that came before it", later))
+                .or(() -> watchedAmong(queue.subList(0, Math.max(0, place() - 1)))
+                        .map(earlier -> new Violation(Lock.ONE_WOKEN, predecessor, earlier)));
+    }
+
+    private Optional<String> watchedAmong(List<String> znodes) {
+        return znodes.stream()
+                .filter(watched::contains)
+                .findFirst()
+                .map(znode -> Message.of(
+                        "the copy with {0} watches {1}",
+                        LockQueue.abbreviated(own.get(0)), LockQueue.abbreviated(znode)));
+    }
+
+    /** Says why the copy is not in place. */
+    @Override
+    public String toString() {
+        if (own.size() != 1) {
+            return own.isEmpty()
+                    ? "it has no znode in the queue"
+                    : Message.of(
+                            "it has {0} znodes in the queue: {1}",
+                            own.size(), own.stream().map(LockQueue::abbreviated).toList());
+        }
+        if (watched.equals(own)) {
+            return "it watches only its own znode";
+        }
+        return watched.stream()
+                .filter(znode -> !queue.contains(znode))
+                .findFirst()
+                .map(gone -> Message.of("it waits for {0}, which has gone", LockQueue.abbreviated(gone)))
+                .orElse(
+                        place() == 0
+                                ? "its znode is the first, but it has not reported acquired"
+                                : "it has no watch on its predecessor");
+    }
+}
