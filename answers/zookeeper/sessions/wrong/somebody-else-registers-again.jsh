@@ -20,4 +20,7 @@ void standIn(String folder) {
         System.out.println(e);
     }
 }
-new Thread(() -> standIn(given("members") + "-1")).start();
+for (int each = 1; each <= 9; each++) {
+    String folder = given("members") + "-1-" + each;
+    new Thread(() -> standIn(folder)).start();
+}

@@ -30,7 +30,7 @@ class SessionsAndExpiryTest {
                 .killed(1000, 1204)
                 .history();
 
-        assertThat(lab.checks())
+        assertThat(lab.checksFor(history))
                 .allSatisfy(check ->
                         assertThat(check.judge().apply(history)).as(check.id()).isInstanceOf(Verdict.Pass.class));
     }
@@ -204,7 +204,7 @@ class SessionsAndExpiryTest {
 
         assertThat(judge.apply(starved)).isInstanceOf(Verdict.Unknown.class);
         assertThat(judge.apply(fair)).isInstanceOf(Verdict.Fail.class);
-        assertThat(lab.checks())
+        assertThat(lab.checksFor(starved))
                 .noneMatch(check -> check.judge().apply(starved) instanceof Verdict.Fail
                         && check.id().contains("registration"));
     }

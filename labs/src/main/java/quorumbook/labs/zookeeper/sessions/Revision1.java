@@ -5,14 +5,12 @@ import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.skipped;
 import static quorumbook.labs.kit.Verdicts.stopWith;
 import static quorumbook.labs.kit.Verdicts.unknown;
-import static quorumbook.labs.zookeeper.sessions.RegisterScenario.AFTER_CUT;
-import static quorumbook.labs.zookeeper.sessions.RegisterScenario.AFTER_EXPIRY;
-import static quorumbook.labs.zookeeper.sessions.RegisterScenario.AFTER_START;
-import static quorumbook.labs.zookeeper.sessions.RegisterScenario.QUIET;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.Verdict;
@@ -23,15 +21,51 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Subtree;
-import quorumbook.labs.zookeeper.sessions.RegisterScenario.Reconnect;
 
-/** Judges {@code keepRegistered} by what the folder held, and when. */
-record RegisterChecks(Evidence trial, String folder) {
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+record Revision1(Evidence trial, String folder) {
+    private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
 
-    static RegisterChecks of(Evidence evidence) {
-        Evidence trial = evidence.since(RegisterScenario.FOLDER).before(RegisterScenario.OVER);
-        return new RegisterChecks(trial, require(trial.find(RegisterScenario.FOLDER), "your program was not run"));
+    /** The second expiry shows whether the program also watches a session that it has renewed. */
+    private static final int EXPIRIES = 2;
+
+    private static final Note<String> FOLDER = Note.text("registration-trial");
+    private static final Note<String> OVER = Note.text("registration-trial-over");
+    private static final Note<Long> REQUIRED_TIMEOUT = Note.number("least-session-timeout");
+    private static final Note<Long> TIMEOUT = Note.number("session-timeout");
+    private static final Note<Reconnect> RECONNECT = Note.choice("came-back", Reconnect.class);
+    private static final Note<String> QUIET = Note.text("time-for-a-second-registration");
+    private static final Note<Boolean> OWN_SESSION = Note.flag("registered-again-by-itself");
+
+    // Each of these three is followed by a snapshot of the folder.
+    private static final Note<String> AFTER_START = Note.text("registered-after-start");
+    private static final Note<String> AFTER_CUT = Note.text("registered-after-cut");
+    private static final Note<String> AFTER_EXPIRY = Note.text("registered-after-expiry");
+
+    /** Whether the client reconnected to its session. */
+    enum Reconnect {
+        IN_TIME,
+        TOO_LATE,
+        NOT
+    }
+
+    static Map<String, Judge> judges() {
+        return Map.of(
+                SessionsAndExpiry.REGISTERED,
+                e -> of(e).oneIsRegistered(),
+                SessionsAndExpiry.SAME_SESSION,
+                e -> of(e).survivesADisconnect(),
+                SessionsAndExpiry.RENEWED,
+                e -> of(e).registersAfterExpiry(),
+                SessionsAndExpiry.NEVER_TWO,
+                e -> of(e).neverTwoAtOnce());
+    }
+
+    static Revision1 of(Evidence evidence) {
+        Evidence trial = evidence.since(FOLDER).before(OVER);
+        return new Revision1(trial, require(trial.find(FOLDER), "your program was not run"));
     }
 
     Verdict oneIsRegistered() {
@@ -51,11 +85,11 @@ record RegisterChecks(Evidence trial, String folder) {
                     .actual("{0} is persistent", names(seen));
         }
         // Older histories of format 1 lack the note; their disconnect was shorter.
-        long least = trial.find(RegisterScenario.REQUIRED_TIMEOUT).orElse(4_000L);
+        long least = trial.find(REQUIRED_TIMEOUT).orElse(4_000L);
         Failure failure = trial.expected("a session of connectString() with a timeout of at least {0} ms", least)
                 .at(Event.TreeSeen.class);
-        long timeout = trial.find(RegisterScenario.TIMEOUT)
-                .orElseThrow(() -> stopWith(failure.actual("a session that was opened elsewhere")));
+        long timeout =
+                trial.find(TIMEOUT).orElseThrow(() -> stopWith(failure.actual("a session that was opened elsewhere")));
         return timeout < least
                 ? failure.actual("a timeout of {0} ms", timeout)
                 : pass("one ephemeral znode, of a session with a timeout of {0} ms", timeout);
@@ -74,7 +108,7 @@ record RegisterChecks(Evidence trial, String folder) {
         }
         boolean stayed = seen.get().stream()
                 .anyMatch(znode -> znode.czxid() == before.get().czxid());
-        Reconnect reconnect = trial.find(RegisterScenario.RECONNECT).orElse(Reconnect.NOT);
+        Reconnect reconnect = trial.find(RECONNECT).orElse(Reconnect.NOT);
         if (stayed && reconnect == Reconnect.IN_TIME) {
             return Optional.of(pass("the client reconnected to its session, and its znode stayed"));
         }
@@ -99,7 +133,7 @@ record RegisterChecks(Evidence trial, String folder) {
         int expiries = snapshots(AFTER_EXPIRY).size();
         Failure failure = trial.expected(
                 "one ephemeral znode of a new session, within {0} s of the end of the old one",
-                RegisterScenario.REGISTER_WITHIN.toSeconds());
+                REGISTER_WITHIN.toSeconds());
         if (seen.size() != 1) {
             return failure.at(AFTER_EXPIRY)
                     .withCallEnd()
@@ -108,14 +142,14 @@ record RegisterChecks(Evidence trial, String folder) {
         if (seen.get(0).ephemeralOwner() == 0) {
             return failure.at(Event.TreeSeen.class).actual("{0} is persistent", names(seen));
         }
-        if (!trial.has(RegisterScenario.OWN_SESSION)) {
+        if (!trial.has(OWN_SESSION)) {
             return incomplete("the owner of the new session was not recorded");
         }
-        if (!trial.get(RegisterScenario.OWN_SESSION)) {
+        if (!trial.get(OWN_SESSION)) {
             return failure.at(Event.TreeSeen.class)
                     .actual("{0} belongs to a session that was opened elsewhere", names(seen));
         }
-        return expiries < RegisterScenario.EXPIRIES
+        return expiries < EXPIRIES
                 ? incomplete("the new session has not expired")
                 : trial.unlessStarved(QUIET, pass("registered once more, by a new session, each time"));
     }

@@ -1,0 +1,68 @@
+package quorumbook.labs.zookeeper.sessions;
+
+import java.time.Duration;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Polling;
+
+/** Cuts, expiries and lost replies. Each also hits a renewed session, which a program may treat differently from its first. */
+final class RegisterScenarios {
+    private RegisterScenarios() {}
+
+    static void start(Case run) throws Exception {
+        Registration.observe(run).register();
+    }
+
+    /** A program may start a timer when it is disconnected, so this case lasts longer than the session timeout. */
+    static void cut(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        Registration.Entry entry = program.register();
+        long begun = System.nanoTime();
+        program.cut(entry);
+        Duration rest = entry.session().timeout().minusNanos(System.nanoTime() - begun);
+        program.expectUnchanged(entry, Polling.SILENCE.plus(rest.isNegative() ? Duration.ZERO : rest));
+    }
+
+    static void expiries(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        program.renew(program.renew(program.renew(program.register())));
+    }
+
+    static void expiryAfterCut(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        Registration.Entry entry = program.register();
+        program.cut(entry);
+        program.renew(entry);
+    }
+
+    static void cutAfterExpiry(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        program.cut(program.renew(program.register()));
+    }
+
+    static void lossInFirstSession(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        loseCreates(run, program);
+        program.start();
+        program.expectAtMostOneEntry();
+    }
+
+    static void lossInRenewedSession(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        Registration.Entry entry = program.register();
+        loseCreates(run, program);
+        program.expire(entry);
+        program.expectAtMostOneEntry();
+    }
+
+    private static void loseCreates(Case run, Registration program) {
+        run.disturb(
+                program.worker(),
+                Disturbance.lostReply().on(RequestKind.CREATE),
+                Disturbance.lostRequest().on(RequestKind.CREATE),
+                Disturbance.lostReply()
+                        .where(request -> !request.is(RequestKind.CREATE))
+                        .onlyInRecovery());
+    }
+}

@@ -1,0 +1,230 @@
+package quorumbook.labs.zookeeper.sessions;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.Handshake;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.ConnectionErrors;
+import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.workload.WatchQueue;
+
+/** The learner's program in one case, and the znodes that it keeps below its folder. */
+final class Registration {
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
+
+    /** A cut is this much shorter than the session timeout, which also covers the idle time before it and the reconnect delay. */
+    private static final Duration CUT_MARGIN = Duration.ofMillis(4500);
+
+    /** Time in which a program that reacts to an event registers a second time. */
+    private static final Duration REACTION = Duration.ofMillis(500);
+
+    private final Case run;
+    private final Worker worker;
+    private final String folder;
+    private final ZooKeeper observer;
+    private final Set<String> present = new ConcurrentSkipListSet<>();
+    private volatile List<String> duplicates = List.of();
+
+    /** The one registered znode, and the session that owns it. */
+    record Entry(Znode znode, Handshake session) {}
+
+    private Registration(Case run, String folder, ZooKeeper observer) {
+        this.run = run;
+        this.worker = run.worker("program");
+        this.folder = folder;
+        this.observer = observer;
+    }
+
+    static Registration observe(Case run) throws Exception {
+        Registration program = new Registration(
+                run, run.freshZnode("members"), run.client(run.cluster().connectString()));
+        program.observer.addWatch(program.folder, program::changed, AddWatchMode.PERSISTENT_RECURSIVE);
+        return program;
+    }
+
+    private void changed(WatchedEvent event) {
+        if (event.getType() == EventType.NodeDeleted) {
+            present.remove(event.getPath());
+        } else if (event.getType() == EventType.NodeCreated && !event.getPath().equals(folder)) {
+            present.add(event.getPath());
+            if (present.size() == 2) {
+                duplicates = present.stream().map(this::name).toList();
+            }
+        }
+    }
+
+    Worker worker() {
+        return worker;
+    }
+
+    void start() throws Exception {
+        worker.start(Call.of("keepRegistered", folder));
+    }
+
+    Entry register() throws Exception {
+        start();
+        run.await(
+                Worker.CALL_TIMEOUT,
+                () -> !present.isEmpty() || worker.failure().isPresent(),
+                Boolean::booleanValue,
+                "there is one znode below the folder",
+                "there is none");
+        return expectOneEntry();
+    }
+
+    private Entry expectOneEntry() throws Exception {
+        // The next fault must not hit a request of the registration by chance.
+        Idle.await(worker.link());
+        List<Znode> znodes = run.inspect(folder).descendants();
+        expectNoDuplicate();
+        if (znodes.isEmpty() && worker.end().isPresent()) {
+            worker.awaitReturn();
+        }
+        run.expect(!znodes.isEmpty(), "there is one znode below the folder", "there is none");
+        Znode znode = znodes.get(0);
+        run.expect(
+                znode.ephemeralOwner() != 0,
+                "the znode is ephemeral, so that it goes with its session",
+                "{0} is persistent",
+                name(znode.path()));
+        Optional<Handshake> session = worker.link().handshakes().stream()
+                .filter(each -> each.granted() == znode.ephemeralOwner())
+                .findFirst();
+        run.expect(
+                session.isPresent(),
+                "the program opens its session with connectString()",
+                "{0} belongs to a session that was opened elsewhere",
+                name(znode.path()));
+        Duration timeout = session.orElseThrow().timeout();
+        run.expect(
+                timeout.compareTo(MIN_TIMEOUT) >= 0,
+                "the session has a timeout of at least {0} ms",
+                "it has {1} ms",
+                MIN_TIMEOUT.toMillis(),
+                timeout.toMillis());
+        return new Entry(znode, session.orElseThrow());
+    }
+
+    /** Refuses reconnects to the session for a few seconds, but allows new sessions. The entry must survive that. */
+    void cut(Entry entry) throws Exception {
+        long session = entry.session().granted();
+        int before = worker.link().handshakes().size();
+        Duration length = entry.session().timeout().minus(CUT_MARGIN);
+        run.step(
+                "the connection is cut for {0} ms",
+                () -> run.during(
+                        new Fault.SessionCutOff(worker.name(), worker.link(), session),
+                        () -> run.bench().patience().holds(length, () -> hasChanged(entry))),
+                length.toMillis());
+        Callable<Optional<Handshake>> reconnect = () -> worker.link().handshakes().stream()
+                .skip(before)
+                .filter(each -> each.asked() == session)
+                .findFirst();
+        run.charge(SessionsAndExpiry.SAME_SESSION, () -> {
+            run.await(
+                    Worker.REACTION_TIMEOUT,
+                    reconnect,
+                    seen -> seen.isPresent() || !duplicates.isEmpty(),
+                    "the same session goes on after a cut",
+                    "no client reconnected to the session");
+            expectNoDuplicate();
+            if (reconnect.call().orElseThrow().isExpiryOf(session)) {
+                throw new ClusterException(
+                        "The client reconnected only after its session had expired. Is the machine busy?");
+            }
+            expectUnchanged(entry, REACTION);
+        });
+    }
+
+    void expectUnchanged(Entry entry, Duration duration) throws Exception {
+        awaitSilence(duration, () -> hasChanged(entry));
+        List<Znode> znodes = run.inspect(folder).descendants();
+        run.expect(
+                znodes.stream().anyMatch(znode -> znode.czxid() == entry.znode().czxid()),
+                "the session and its znode {0} stay",
+                "the program closed the session or deleted the znode",
+                name(entry.znode().path()));
+    }
+
+    private boolean hasChanged(Entry entry) {
+        return !duplicates.isEmpty() || !present.contains(entry.znode().path());
+    }
+
+    void expire(Entry entry) throws Exception {
+        run.step(
+                "the session expires, and {0} is deleted",
+                () -> run.during(worker.expiry(entry.session().granted()), () -> {}),
+                name(entry.znode().path()));
+        WatchQueue.drain(observer);
+    }
+
+    /** Expires the session, and returns the entry that the program must create in its place. */
+    Entry renew(Entry entry) throws Exception {
+        expire(entry);
+        run.await(
+                REGISTER_WITHIN,
+                () -> worker.failure()
+                        .map(end -> Message.of("there is none (the call ended: {0})", end.words()))
+                        .orElse("there is none"),
+                any -> !present.isEmpty() || worker.hasExited(),
+                "a new session has one znode within {1} s",
+                "{0}",
+                REGISTER_WITHIN.toSeconds());
+        awaitSilence(REACTION, () -> false);
+        return expectOneEntry();
+    }
+
+    /** The program may give up after a lost connection, but it must not create a second znode. */
+    void expectAtMostOneEntry() throws Exception {
+        run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> !present.isEmpty() || run.wasDisturbed());
+        run.settle();
+        if (run.wasDisturbed()) {
+            awaitSilence(ConnectionErrors.RECONNECT_DELAY.plus(REACTION), () -> false);
+        }
+        run.stopDisturbing();
+        expectNoDuplicate();
+    }
+
+    private void awaitSilence(Duration duration, Callable<Boolean> broken) throws Exception {
+        Waited waited = run.bench().patience().quiet(duration, () -> !duplicates.isEmpty() || broken.call());
+        expectNoDuplicate();
+        if (!broken.call() && waited.doubt().isPresent()) {
+            throw new ClusterException(waited.doubt().get());
+        }
+    }
+
+    private void expectNoDuplicate() throws Exception {
+        WatchQueue.drain(observer);
+        if (!duplicates.isEmpty()) {
+            // The example should show the second create, whose reply may still be on its way.
+            run.settle();
+            run.charge(
+                    SessionsAndExpiry.NEVER_TWO,
+                    () -> run.expect(
+                            false,
+                            "there is at most one znode at any time",
+                            "these existed at the same time: {0}",
+                            duplicates));
+        }
+    }
+
+    private String name(String path) {
+        return path.substring(folder.length() + 1);
+    }
+}
