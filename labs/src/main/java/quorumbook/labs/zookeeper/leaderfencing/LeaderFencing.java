@@ -17,6 +17,13 @@ import quorumbook.labs.kit.Exercise;
 
 /** A leader election, and fencing tokens that make the write of a deposed leader harmless. */
 public final class LeaderFencing extends Exercise {
+    static final String LEADS = "first-candidate-leads";
+    static final String TAKES_OVER = "another-candidate-takes-over";
+    static final String ONE_LEADER = "one-leader-at-a-time";
+    static final String ONE_TOKEN = "one-token-for-each-term";
+    static final String TOKENS_GROW = "late-write-is-refused";
+    static final String STEPS_DOWN = "old-leader-steps-down";
+
     private static final String FIRST = "candidate 1";
 
     public LeaderFencing() {
@@ -29,31 +36,21 @@ public final class LeaderFencing extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String leads = "first-candidate-leads";
-        String takesOver = "another-candidate-takes-over";
-        String alone = "one-leader-at-a-time";
-        String constant = "one-token-for-each-term";
         return List.of(
                 check(
-                        leads,
+                        LEADS,
                         "the first candidate leads, and keeps writing",
                         Checks.callable("lead(String path)", Checks.completes(Terms.ALONE, Terms.JOINED))),
-                check(takesOver, "another candidate takes over from a leader that has gone", LeaderFencing::takesOver)
-                        .after(leads),
-                check(alone, "candidates that wait do not write", LeaderFencing::oneLeader)
-                        .after(takesOver),
-                check(constant, "a leader keeps its token", LeaderFencing::keepsItsToken)
-                        .after(alone),
-                check(
-                                "late-write-is-refused",
-                                "the storage refuses the write of a deposed leader",
-                                LeaderFencing::tokensGrow)
-                        .after(constant),
-                check(
-                                "old-leader-steps-down",
-                                "a leader stops writing once its session has expired",
-                                LeaderFencing::stepsDown)
-                        .after(alone));
+                check(TAKES_OVER, "another candidate takes over from a leader that has gone", LeaderFencing::takesOver)
+                        .after(LEADS),
+                check(ONE_LEADER, "candidates that wait do not write", LeaderFencing::oneLeader)
+                        .after(TAKES_OVER),
+                check(ONE_TOKEN, "a leader keeps its token", LeaderFencing::keepsItsToken)
+                        .after(ONE_LEADER),
+                check(TOKENS_GROW, "the storage refuses the write of a deposed leader", LeaderFencing::tokensGrow)
+                        .after(ONE_TOKEN),
+                check(STEPS_DOWN, "a leader stops writing once its session has expired", LeaderFencing::stepsDown)
+                        .after(ONE_LEADER));
     }
 
     private static Verdict takesOver(Evidence evidence) {
@@ -66,7 +63,9 @@ public final class LeaderFencing extends Exercise {
                         .actual("nobody wrote");
             }
         }
-        return pass("there was a new leader after a pause and after a crash");
+        return pass(
+                "there was a new leader after a pause and after a crash; further cases passed: {0}",
+                Checks.casesPassed(evidence.lastTrial()));
     }
 
     private static Verdict oneLeader(Evidence evidence) {

@@ -17,6 +17,7 @@ import quorumbook.labs.program.Report;
 
 /** The resource that the leader writes to. It refuses a token that is lower than one it has seen. */
 final class Storage {
+    static final String TOKEN = "-?\\d{1,18}";
     static final String ACCEPTED = "write accepted";
     static final String REFUSED = "write refused";
     /** A program with a new token in each write must not fill the history. */
@@ -58,7 +59,7 @@ final class Storage {
         if (killed.contains(candidate)) {
             return;
         }
-        if (!token.matches("-?\\d{1,18}")) {
+        if (!token.matches(TOKEN)) {
             malformed = token;
             return;
         }

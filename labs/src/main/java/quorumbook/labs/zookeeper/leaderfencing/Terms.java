@@ -102,8 +102,13 @@ final class Terms {
         storage.ignore(first, second.get());
         storage.beginPhase(CRASHED);
         second.get().expireSessions();
-        Optional<Worker> unused = awaitLeader(
+        Optional<Worker> third = awaitLeader(
                 others.stream().filter(other -> !other.equals(second.get())).toList());
+        if (third.isPresent()
+                && trial.passes(LeaderFencing.ONE_LEADER, LeaderFencing.ONE_TOKEN, LeaderFencing.STEPS_DOWN)) {
+            trial.closeWorkers();
+            Succession.search(trial);
+        }
     }
 
     private Optional<Worker> awaitLeader(List<Worker> possible) throws InterruptedException {

@@ -1,0 +1,226 @@
+package quorumbook.labs.zookeeper.leaderfencing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Search;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Worker;
+
+/**
+ * The fault search that follows {@link Terms}. It has no check of its own, so each scenario charges every failure to a check. A leader
+ * is held inside its first write, which keeps the examples short.
+ */
+final class Succession {
+    private static final String WRITE = "write";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int WRITES = 10;
+
+    /** A quarter of the interval that the task states. */
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(25);
+
+    /** No number that ZooKeeper counts in a lab comes this close to the time since 1970. */
+    private static final Duration CLOCK_RANGE = Duration.ofDays(1);
+
+    private final Case run;
+    private final Call lead;
+    private final List<Worker> living = new CopyOnWriteArrayList<>();
+
+    private Succession(Case run, String path) {
+        this.run = run;
+        this.lead = Call.of("lead", path);
+    }
+
+    static void search(Trial trial) throws Exception {
+        trial.search(
+                Search.when("a leader keeps writing", charging(LeaderFencing.LEADS, Succession::writeRate)),
+                Search.when("candidates crash", charging(LeaderFencing.TAKES_OVER, Succession::crashes))
+                        .budget(12),
+                Search.when(
+                                "a deposed leader outlives its successor",
+                                charging(LeaderFencing.TAKES_OVER, Succession::secondTerm))
+                        .startedEarly());
+    }
+
+    private static Search.Scenario charging(String check, Exercise.Step<Succession> scenario) {
+        return run -> run.charge(check, () -> scenario.run(new Succession(run, run.freshZnode("election"))));
+    }
+
+    private void writeRate() throws Exception {
+        Worker leader = run.worker("candidate 1").prepare();
+        long begun = System.nanoTime();
+        join(leader);
+        awaitOneLeader();
+        leader.release();
+        String expected = "it writes about every 100 ms";
+        run.bench().patience().holds(Duration.ofSeconds(1), () -> false);
+        int count = run.await(
+                Worker.REACTION_TIMEOUT,
+                () -> writes(leader).size(),
+                seen -> seen >= WRITES,
+                expected,
+                "it wrote {0} times in more than {1} s",
+                Worker.REACTION_TIMEOUT.toSeconds());
+        run.expect(count <= (System.nanoTime() - begun) / MIN_INTERVAL.toNanos(), expected, "it writes far more often");
+    }
+
+    private void crashes() throws Exception {
+        List<Worker> candidates = run.workers("candidate", 3);
+        // The sessions begin in reverse order, so their ids are no valid tokens.
+        Worker third = candidates.get(2).prepare();
+        Worker second = candidates.get(1).prepare();
+        Worker first = candidates.get(0);
+        join(first);
+        awaitOneLeader();
+        join(second);
+        run.disturb(third, crashOf(second), crashOf(first));
+        join(third);
+        crash(second);
+        awaitOneLeader();
+        run.stopDisturbing();
+        crash(first);
+        awaitOneLeader();
+    }
+
+    /** The old leader need not join again. If it does, it needs a new token. */
+    private void secondTerm() throws Exception {
+        Worker first = run.worker("candidate 1");
+        Worker second = run.worker("candidate 2");
+        join(first);
+        awaitOneLeader();
+        join(second);
+        living.remove(first);
+        first.expireSessions();
+        awaitOneLeader();
+        first.release();
+        run.charge(
+                LeaderFencing.STEPS_DOWN,
+                () -> run.await(
+                        TIMEOUT,
+                        () -> writesAgain(first, writes(first).size()),
+                        again -> !again,
+                        "{1} stops writing once its session has expired",
+                        "it kept writing",
+                        first.name()));
+        int before = writes(first).size();
+        crash(second);
+        if (writesAgain(first, before)) {
+            expectHigherToken(writes(second).get(0), writes(first).get(before));
+        }
+    }
+
+    private boolean writesAgain(Worker candidate, int before) throws InterruptedException {
+        Waited unused = run.bench()
+                .patience()
+                .quiet(Polling.SILENCE, () -> writes(candidate).size() > before);
+        return writes(candidate).size() > before;
+    }
+
+    private void join(Worker candidate) throws Exception {
+        living.add(candidate);
+        candidate.holdAt(report -> report.what().equals(WRITE)).start(lead);
+        run.bench()
+                .patience()
+                .holds(
+                        Worker.CALL_TIMEOUT,
+                        () -> !run.requests(candidate).isEmpty()
+                                || candidate.failure().isPresent());
+        // A candidate may poll, so a watch is not required.
+        run.bench()
+                .patience()
+                .holds(
+                        Idle.MOMENT.multipliedBy(2),
+                        () -> candidate.isHeld() || !candidate.watches().isEmpty());
+        run.settle();
+    }
+
+    private Disturbance crashOf(Worker candidate) {
+        return Disturbance.change("{0} crashes, and its session ends", () -> crash(candidate), candidate.name())
+                .where(request -> living.contains(candidate));
+    }
+
+    private void crash(Worker candidate) throws Exception {
+        if (living.remove(candidate)) {
+            candidate.crash();
+        }
+    }
+
+    private void awaitOneLeader() throws Exception {
+        run.await(
+                TIMEOUT,
+                () -> !leaders().isEmpty()
+                        || living.stream().anyMatch(each -> each.failure().isPresent()),
+                Boolean::booleanValue,
+                "one of the living candidates writes",
+                "nobody wrote");
+        Waited unused =
+                run.bench().patience().quiet(Idle.MOMENT, () -> leaders().size() > 1);
+        for (Worker candidate : living) {
+            // A disturbance may have killed it since the loop began.
+            if (candidate.failure().isPresent() && living.contains(candidate)) {
+                candidate.awaitReturn();
+            }
+        }
+        List<String> leaders = leaders();
+        run.charge(
+                LeaderFencing.ONE_LEADER,
+                () -> run.expect(
+                        leaders.size() <= 1, "only one of the living candidates writes", "these wrote: {0}", leaders));
+        List<Event.Reported> terms = run.evidence().reports(WRITE);
+        for (int term = 1; term < terms.size(); term++) {
+            expectHigherToken(terms.get(term - 1), terms.get(term));
+        }
+    }
+
+    private void expectHigherToken(Event.Reported earlier, Event.Reported later) throws Exception {
+        run.charge(LeaderFencing.TOKENS_GROW, () -> {
+            String expected = "each leader has a higher token than the one before";
+            long token = token(later);
+            run.expect(
+                    token > token(earlier),
+                    expected,
+                    "the old leader had {0} and the new one has {1}",
+                    token(earlier),
+                    token);
+            // All candidates share this machine's clock, so no fault can show that mistake.
+            run.expect(
+                    !isTimeOfDay(token, later.at()),
+                    expected,
+                    "the token is the time of day, and the clock of the next leader's machine may be behind");
+        });
+    }
+
+    private static boolean isTimeOfDay(long token, Instant now) {
+        return Math.abs(token - now.toEpochMilli()) < CLOCK_RANGE.toMillis();
+    }
+
+    private long token(Event.Reported write) {
+        String token = write.value().strip();
+        run.expect(token.matches(Storage.TOKEN), "the token is a long", "it is {0}", Typos.visible(token));
+        return Long.parseLong(token);
+    }
+
+    private List<String> leaders() {
+        List<Worker> writers = living.stream()
+                .filter(candidate -> candidate.lastReport(WRITE).isPresent())
+                .toList();
+        // A leader that has crashed meanwhile does not count beside its successor.
+        return writers.stream().filter(living::contains).map(Worker::name).toList();
+    }
+
+    private List<Event.Reported> writes(Worker candidate) {
+        return run.evidence().reports(WRITE).stream()
+                .filter(write -> write.worker().equals(candidate.name()))
+                .toList();
+    }
+}
