@@ -1,6 +1,7 @@
 package quorumbook.labs.zookeeper.quorumloss;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -14,13 +15,12 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
-import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.fault.Fault;
-import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -91,7 +91,21 @@ final class Outages {
         for (Worker client : clients) {
             client.awaitReturn();
         }
-        trial.bench().note(see(trial.client(cluster.client(next).toString()), log));
+        ZooKeeper nextReader = trial.client(cluster.client(next).toString());
+        trial.bench().note(see(nextReader, log));
+        if (survivedOutage()) {
+            trial.closeWorkers();
+            trial.search(new Retries(next, nextReader).search());
+        }
+    }
+
+    private boolean survivedOutage() {
+        Evidence evidence = Evidence.of(trial.bench().history()).lastTrial();
+        return !evidence.get(RETURNED_EARLY)
+                && Stream.of(IN_FLIGHT, DURING)
+                        .allMatch(id -> Collections.frequency(
+                                        evidence.tree().childData().values(), id)
+                                == 1);
     }
 
     /** The lesson has the learner break servers. */
@@ -121,19 +135,13 @@ final class Outages {
         });
     }
 
+    /** A program that opens a session for each call gets no write in flight here. {@link Retries} loses its reply instead. */
     private void interruptWrites(NodeId leader, String log, Worker first, Worker second) throws Exception {
-        ClientLink link = first.link(leader);
-        long writes = link.requests(RequestKind.WRITE);
         trial.during(
                 new Fault.Pause(follower(leader, 0)),
                 () -> trial.during(new Fault.Pause(follower(leader, 1)), () -> {
                     first.start(Call.of("append", log, IN_FLIGHT));
                     awaitLooking(leader);
-                    if (link.requests(RequestKind.WRITE) == writes
-                            && first.end().isEmpty()) {
-                        throw new ClusterException(
-                                "append sent no write before the leader stepped down. Is the machine busy?");
-                    }
                     second.start(Call.of("append", log, DURING));
                     Callable<Boolean> returned = () -> Stream.of(first, second)
                             .anyMatch(each ->

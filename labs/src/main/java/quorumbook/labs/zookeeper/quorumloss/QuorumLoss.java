@@ -18,6 +18,10 @@ import quorumbook.labs.kit.Question;
 
 /** Four servers lose their majority: what still works, and a client whose writes neither vanish nor double. */
 public final class QuorumLoss extends Exercise {
+    static final String WORKS = "append-works";
+    static final String WAITS = "append-waits-for-a-majority";
+    static final String STORED_ONCE = "write-in-flight-is-stored-once";
+
     private static final Question<Long> TOLERATED =
             new Question<>("tolerated", "How many of four servers can fail while writes go on?", AnswerType.number());
     private static final Question<Boolean> READS =
@@ -42,8 +46,6 @@ public final class QuorumLoss extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String first = "append-works";
-        String waits = "append-waits-for-a-majority";
         return List.of(
                 check("tolerance-was-predicted", "you predicted how many failures four servers tolerate", e -> {
                     long tolerated = e.phase(Outages.EXPERIMENT).get(Outages.TOLERATED);
@@ -62,21 +64,21 @@ public final class QuorumLoss extends Exercise {
                                         e.phase(Outages.EXPERIMENT).get(Outages.READ),
                                         "the read failed: a server without a leader closes all client connections")),
                 check(
-                        first,
+                        WORKS,
                         "append stores one entry",
                         Checks.callable("append(String log, String id)", Checks.completes(Outages.HEALTHY))),
-                check(waits, "append returns only after a majority has the entry", QuorumLoss::waits)
-                        .after(first),
+                check(WAITS, "append returns only after a majority has the entry", QuorumLoss::waits)
+                        .after(WORKS),
                 check(
-                                "write-in-flight-is-stored-once",
+                                STORED_ONCE,
                                 "a write that the outage interrupts is stored once",
                                 e -> once(e, Outages.IN_FLIGHT, "was sent as the majority failed"))
-                        .after(waits),
+                        .after(WAITS),
                 check(
                                 "write-during-the-outage-is-stored-once",
                                 "a write that begins in the outage is stored once",
                                 e -> once(e, Outages.DURING, "began without a majority"))
-                        .after(waits));
+                        .after(WAITS));
     }
 
     private static Verdict waits(Evidence evidence) {
@@ -85,7 +87,9 @@ public final class QuorumLoss extends Exercise {
                 ? outage.expected("without a majority, append(…) does not return")
                         .at(Event.Inflicted.class)
                         .actual("it returned, although no server could have acknowledged the write")
-                : pass("both calls returned once the majority was back");
+                : pass(
+                        "both calls returned once the majority was back; further cases passed: {0}",
+                        Checks.casesPassed(evidence.lastTrial()));
     }
 
     private static Verdict once(Evidence evidence, String id, String which) {

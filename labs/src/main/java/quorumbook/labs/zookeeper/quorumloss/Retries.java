@@ -1,0 +1,113 @@
+package quorumbook.labs.zookeeper.quorumloss;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Search;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.workload.TreeWalk;
+
+/**
+ * The fault search that follows a real outage. To a client, a longer outage is more lost requests. The search has no check of its own, so
+ * it charges every failure to a check.
+ *
+ * @param reader a client of the leader, which the workers use too, so that no read is stale
+ */
+record Retries(NodeId leader, ZooKeeper reader) {
+    /** More than the usual limits of 3, 5, 10 and 20 attempts. */
+    private static final int LOSSES = 22;
+
+    private static final String ID = "order-1";
+
+    /** Both contain {@link #ID}, which exposes a search for a part of a name or a value. */
+    private static final String EARLIER_ID = "order-10";
+
+    private static final String RIVAL_ID = "reorder-1";
+
+    Search search() {
+        return Search.when(
+                "append is tried with lost connections",
+                run -> run.charge(QuorumLoss.WAITS, () -> emptyLog(run)),
+                run -> run.charge(QuorumLoss.WAITS, () -> busyLog(run)));
+    }
+
+    private void emptyLog(Case run) throws Exception {
+        String log = createLog(run);
+        Worker client = worker(run, "client 1");
+        run.disturb(client, Disturbance.lostReply(), Disturbance.lostRequest().repeated(LOSSES));
+        client.call(Call.of("append", log, ID));
+        run.stopDisturbing();
+        expectOnce(run, log, ID);
+    }
+
+    private void busyLog(Case run) throws Exception {
+        String log = createLog(run);
+        Worker client = worker(run, "client 1");
+        Worker rival = worker(run, "client 2").prepare();
+        client.call(Call.of("append", log, EARLIER_ID));
+        AtomicBoolean rivalStarted = new AtomicBoolean();
+        Trial.Action rivalAppends = () -> {
+            rivalStarted.set(true);
+            // The rival may have to wait for a lock that the client holds.
+            rival.start(Call.of("append", log, RIVAL_ID)).awaitEnd(run.bench().patience(), Polling.SILENCE);
+        };
+        run.disturb(
+                client,
+                Disturbance.disconnection("this reply is lost, and client 2 appends", rivalAppends)
+                        .where(any -> !rivalStarted.get()),
+                Disturbance.disconnection("this request is lost, and client 2 appends", rivalAppends)
+                        .where(any -> !rivalStarted.get())
+                        .beforeRequest(),
+                Disturbance.lostReply().onlyInRecovery());
+        client.call(Call.of("append", log, ID));
+        run.stopDisturbing();
+        expectOnce(run, log, ID);
+        expectOnce(run, log, EARLIER_ID);
+        if (rivalStarted.get()) {
+            rival.awaitReturn();
+            expectOnce(run, log, RIVAL_ID);
+        }
+    }
+
+    private String createLog(Case run) throws Exception {
+        return reader.create(
+                run.unique(run.given("log")), new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private Worker worker(Case run, String name) {
+        Worker worker = run.worker(name);
+        return worker.connectTo(new Reach(worker.link(leader).endpoint().toString(), ""));
+    }
+
+    private void expectOnce(Case run, String log, String id) throws Exception {
+        List<Znode> entries = new Subtree(TreeWalk.see(reader, log, run.bench().clock()))
+                .children().stream().filter(entry -> entry.data().equals(id)).toList();
+        String afterLoss = entries.isEmpty() ? QuorumLoss.WAITS : QuorumLoss.STORED_ONCE;
+        run.charge(
+                run.wasDisturbed() ? afterLoss : QuorumLoss.WORKS,
+                () -> run.expect(
+                        entries.size() == 1,
+                        "the log has one entry for {0} once append has returned",
+                        "it has {1}",
+                        id,
+                        entries.size()));
+        run.charge(
+                QuorumLoss.WORKS,
+                () -> run.expect(
+                        entries.get(0).ephemeralOwner() == 0,
+                        "the entry for {0} is persistent",
+                        "it is ephemeral",
+                        id));
+    }
+}
