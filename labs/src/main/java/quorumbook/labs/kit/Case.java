@@ -103,6 +103,11 @@ public final class Case extends Trial {
         injector.open(worker.name(), List.of(disturbances));
     }
 
+    /** Like {@link #disturb}, but it happens wherever it applies, in this one case. For an action that only reads. */
+    public void disturbAlways(Worker worker, Disturbance disturbance) {
+        injector.open(worker.name(), List.of(disturbance), true);
+    }
+
     /** Lets the workers finish what they are doing. Afterwards no disturbance runs or begins. */
     public void stopDisturbing() throws InterruptedException {
         bench().patience().holds(Idle.MOMENT, () -> !injector.awaitsPoint());

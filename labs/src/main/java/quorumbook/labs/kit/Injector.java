@@ -38,16 +38,26 @@ final class Injector {
     private long begunAt;
     private long lastAt = System.nanoTime();
 
-    private record Window(String name, List<Disturbance> disturbances, Map<String, Integer> occurrences) {}
+    private record Window(
+            String name, List<Disturbance> disturbances, boolean always, Map<String, Integer> occurrences) {}
 
     Injector(Plan plan) {
         this.plan = plan;
     }
 
     synchronized void open(String worker, List<Disturbance> disturbances) {
+        open(worker, disturbances, false);
+    }
+
+    /** @param always whether the first disturbance that applies happens at each point, whatever the plan is */
+    synchronized void open(String worker, List<Disturbance> disturbances, boolean always) {
         windows.put(
                 worker,
-                new Window(worker + "#" + windowCounts.merge(worker, 1, Integer::sum), disturbances, new HashMap<>()));
+                new Window(
+                        worker + "#" + windowCounts.merge(worker, 1, Integer::sum),
+                        disturbances,
+                        always,
+                        new HashMap<>()));
     }
 
     synchronized boolean hasWindows() {
@@ -70,6 +80,9 @@ final class Injector {
                         .toList();
         if (window == null || applicable.isEmpty()) {
             return Optional.empty();
+        }
+        if (window.always()) {
+            return Optional.of(window.disturbances().get(applicable.get(0)));
         }
         Point point = new Point(
                 window.name(), request.operation(), window.occurrences().merge(request.operation(), 1, Integer::sum));
