@@ -1,9 +1,11 @@
 package quorumbook.labs.zookeeper.javaclient;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.stopWith;
 
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
@@ -36,37 +38,71 @@ public final class JavaClient extends Exercise {
                 .trial(1, JavaClient::trial));
     }
 
+    /** The task names no faults, so this is a script. Each path is used again after a change, which a cache would miss. */
     private static void trial(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
         Worker client = trial.worker("client");
 
         trial.phase(CREATE);
-        put(trial, client, app + "/new");
+        String fresh = app + "/new";
+        if (put(trial, client, fresh, text(trial))) {
+            Znodes.delete(trial.bench(), fresh);
+            put(trial, client, fresh, twoLines(trial));
+        }
 
         trial.phase(OVERWRITE);
         String old = Znodes.create(trial.bench(), app + "/old", "", CreateMode.PERSISTENT);
-        // With dataVersion 1, a write that always names version 0 is refused.
-        trial.bench().zooKeeper().setData(old, new byte[] {'x'}, -1);
-        put(trial, client, old);
+        String repeated = text(trial);
+        for (String text : List.of(repeated, repeated, "", twoLines(trial))) {
+            // This also raises dataVersion, so a write that names version 0 or a remembered one is refused.
+            set(trial, old, "x");
+            if (!put(trial, client, old, text)) {
+                break;
+            }
+        }
 
         trial.phase(READ);
-        String text = text(trial);
-        client.expect(read(Znodes.create(trial.bench(), app + "/theirs", text, CreateMode.PERSISTENT)), text);
+        for (String text : List.of(text(trial), twoLines(trial))) {
+            String theirs = app + "/theirs";
+            Znodes.recreate(trial.bench(), theirs, text);
+            client.expect(read(theirs), quoted(text));
+        }
+        String own = app + "/own";
+        client.call(Call.of("put", own, text(trial)));
+        Znodes.recreate(trial.bench(), own, "changed after put");
+        client.expect(read(own), quoted("changed after put"));
 
         trial.phase(MISSING);
         client.expect(read(app + "/missing"), "null");
+        client.expect(read(app + "/missing/child"), "null");
+        Znodes.delete(trial.bench(), own);
+        client.expect(read(own), "null");
     }
 
-    private static void put(Trial trial, Worker client, String path) throws Exception {
-        String text = text(trial);
+    private static void set(Trial trial, String path, String text) throws Exception {
+        trial.bench().zooKeeper().setData(path, text.getBytes(UTF_8), -1);
+    }
+
+    /** Returns whether the znode holds the text. The checks judge a phase's last put, so none may follow a wrong one. */
+    private static boolean put(Trial trial, Worker client, String path, String text) throws Exception {
         trial.note(TEXT, text);
         client.call(Call.of("put", path, text));
-        trial.inspect(path);
+        return trial.inspect(path).find(path).map(Znode::data).equals(Optional.of(text));
     }
 
-    /** A worker shows both null and the empty text as nothing. */
+    /** Gives the result as {@link #quoted} does, so that spaces show and null differs from every text. */
     private static Call read(String path) {
-        return Call.of("read", path).as("\"\" + {0}");
+        return Call.of("read", path).as("""
+                java.util.Optional.ofNullable({0})
+                        .map(found -> ("'" + found + "'").replace("\\n", "\\\\n")).orElse("null")""");
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("\n", "\\n") + "'";
+    }
+
+    private static String twoLines(Trial trial) {
+        return " Menu\n" + text(trial) + " ";
     }
 
     /** Neither ASCII nor ISO 8859-1 can encode it. */
