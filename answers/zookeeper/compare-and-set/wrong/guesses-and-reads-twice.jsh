@@ -1,4 +1,4 @@
-// caught by: no-lost-request-is-taken-for-done
+// caught by: no-lost-reply-is-counted-twice
 // Version and value come by two requests, in the safe order. After a lost connection a value that has moved on by one is
 // taken for its own doing: somebody else may have counted.
 int read(String path, Stat stat) throws Exception {

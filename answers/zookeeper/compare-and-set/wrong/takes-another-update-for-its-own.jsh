@@ -1,5 +1,5 @@
-// caught by: no-lost-request-is-taken-for-done
-// After a lost connection it looks whether the counter has moved on by one. So it has: by somebody else.
+// caught by: no-lost-reply-is-counted-twice
+// After a lost connection it looks whether the counter has moved on by one. If another client has counted too, it counts again.
 int read(String path, Stat stat) throws Exception {
     while (true) {
         try {

@@ -1,55 +1,194 @@
 package quorumbook.labs.zookeeper.compareandset;
 
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+
 import java.util.List;
+import java.util.Map;
 import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Search;
+import quorumbook.labs.kit.Worker;
 
-/** Versions as compare-and-set. Several JVMs call the learner's {@code increment} at once; then one does so under faults. */
+/** Versions as compare-and-set: the learner's {@code increment} competes with other clients, and loses its connection. */
 public final class CompareAndSet extends Exercise {
+    static final String BUILDS = "every-write-builds-on-the-last";
 
+    private static final String RETURNS = "increment-comes-back";
+    private static final String NOT_TWICE = "no-lost-reply-is-counted-twice";
+
+    private static final String CALLED = "other clients may write first";
+    private static final String SHARED = "clients share the counter";
+    private static final String REFUSED = "writes may be refused";
+    private static final String RACE = "two JVMs increment at once";
+    private static final String LOST_REPLY = "a reply is lost";
+    private static final String LOST_REQUEST = "a request is lost";
+
+    /** The lesson says "more than 100 times in a row". */
+    private static final int CONFLICTS = 130;
+
+    /** The first three searches ask more and more of the same situation, so that each check earns its points by itself. */
     public CompareAndSet() {
         super(named("zookeeper/compare-and-set")
                 .given(draw ->
                         draw.word("root", "/counters-").number("visits", 20, 90).number("start", 1000, 8999))
                 .znode("$root/visits", "$visits")
-                .trial(IncrementScenario.RACERS + 1, trial -> new IncrementScenario(trial).run()));
+                .search(
+                        2,
+                        Search.when(CALLED, CompareAndSet::conflicts),
+                        Search.when(SHARED, run -> updateInBetween(run).expectStepsOfOne()),
+                        Search.when(
+                                REFUSED,
+                                run -> conflicts(run).expectCounted(1),
+                                run -> updateInBetween(run).expectCounted(1),
+                                CompareAndSet::inTurn),
+                        Search.when(RACE, CompareAndSet::race).budget(6),
+                        Search.when(LOST_REPLY, CompareAndSet::lostReply).budget(15),
+                        Search.when(LOST_REQUEST, CompareAndSet::lostRequest).budget(18)));
+    }
+
+    private static Counter conflicts(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        increment(
+                run,
+                counter,
+                counter.rival().on(RequestKind.WRITE).beforeRequest().repeated(CONFLICTS));
+        return counter;
+    }
+
+    private static Counter updateInBetween(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        increment(run, counter, counter.rival().repeated(1));
+        return counter;
+    }
+
+    private static void increment(Case run, Counter counter, Disturbance rival) throws Exception {
+        Worker client = run.worker("client");
+        run.disturb(client, rival);
+        run.charge(RETURNS, () -> client.call(counter.increment()));
+        run.stopDisturbing();
+    }
+
+    /** Finds a value, a version or a flag that is kept from one call to the next. */
+    private static void inTurn(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        Worker client = run.worker("client");
+        for (int calls = 1; calls <= 4; calls++) {
+            if (calls > 2) {
+                run.step("another client adds 2", () -> counter.add(2));
+            }
+            run.charge(RETURNS, () -> client.call(counter.increment()));
+            counter.expectCounted(calls);
+        }
+    }
+
+    private static void race(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        Worker one = run.worker("client 1");
+        Worker two = run.worker("client 2");
+        run.charge(RETURNS, () -> {
+            run.interleave(one, counter.increment(), two, counter.increment());
+            one.awaitReturn();
+            two.awaitReturn();
+        });
+        counter.expectCounted(2);
+    }
+
+    private static void lostReply(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        Worker client = run.worker("client");
+        run.disturb(
+                client,
+                Disturbance.lostReply(),
+                Disturbance.disconnection("this reply is lost, and another client adds 1", () -> counter.add(1))
+                        .on(RequestKind.WRITE));
+        callAtMostOnce(run, client, counter);
+        // A program that uses other znodes may have left a lock behind, and the task does not ask it to recover from
+        // that.
+        if (run.requests(client).stream().allMatch(request -> request.path().equals(counter.path()))) {
+            callAtMostOnce(run, client, counter);
+        }
+    }
+
+    /** A program that finds the counter 1 higher afterwards must not take that for its own write. */
+    private static void lostRequest(Case run) throws Exception {
+        Counter counter = new Counter(run);
+        Worker client = run.worker("client");
+        run.disturb(
+                client,
+                Disturbance.lostRequest().repeated(5),
+                Disturbance.disconnection("this request is lost, and another client adds 1", () -> counter.add(1))
+                        .on(RequestKind.WRITE)
+                        .beforeRequest(),
+                counter.rival().on(RequestKind.WRITE).beforeRequest());
+        boolean returned = callAtMostOnce(run, client, counter);
+        run.expect(
+                !returned || counter.writes() == 1,
+                "increment adds 1 or throws",
+                "it returned, but none of its writes was applied");
+    }
+
+    /** Returns false if the call threw. */
+    private static boolean callAtMostOnce(Case run, Worker client, Counter counter) throws Exception {
+        int before = counter.writes();
+        Event.Called call = client.tryCall(counter.increment());
+        run.stopDisturbing();
+        int writes = counter.writes() - before;
+        boolean returned = call.end() == Event.CallEnd.RETURNED;
+        run.charge(NOT_TWICE, () -> {
+            run.expect(
+                    writes <= 1,
+                    "one call adds at most 1",
+                    "{0} of its writes were applied: it wrote again after the loss",
+                    writes);
+            run.expect(
+                    returned || writes == 0 || !call.value().startsWith("BadVersionException"),
+                    "BadVersionException means that nothing was added",
+                    "increment added 1, repeated the write, and threw that exception");
+        });
+        counter.expectStepsOfOne();
+        return returned;
     }
 
     @Override
     public List<Check> checks() {
         String callable = "increment-is-there";
-        String returns = "increment-comes-back";
-        String builds = "every-write-builds-on-the-last";
         String counted = "what-came-back-is-counted";
         return List.of(
                 check(
                         callable,
                         "increment(String) is defined and can be called",
-                        e -> IncrementChecks.of(e).isCallable()),
-                check(
-                                returns,
-                                "every increment returns, whatever the others do",
-                                e -> IncrementChecks.of(e).returns())
+                        Checks.callable("increment(String path)", CompareAndSet::wasCalled)),
+                check(RETURNS, "every increment returns, whatever the others do", Checks.completes(CALLED))
                         .after(callable),
-                check(
-                                builds,
-                                "no write overwrites another that it has not seen",
-                                e -> IncrementChecks.of(e).noUpdateIsLost())
-                        .after(returns),
-                check(
-                                counted,
-                                "every increment that returned is in the counter, once",
-                                e -> IncrementChecks.of(e).allAreCounted())
-                        .after(builds),
-                check(
-                                "no-lost-reply-is-counted-twice",
-                                "a write whose reply was lost is not made again",
-                                e -> IncrementChecks.of(e).lostReply())
+                check(BUILDS, "no write overwrites another that it has not seen", Checks.completes(SHARED))
+                        .after(RETURNS),
+                check(counted, "every increment that returned is in the counter, once", Checks.completes(REFUSED, RACE))
+                        .after(BUILDS),
+                check(NOT_TWICE, "a write whose reply was lost is not made again", Checks.completes(LOST_REPLY))
                         .after(counted),
                 check(
                                 "no-lost-request-is-taken-for-done",
                                 "a request that never arrived is not treated as done",
-                                e -> IncrementChecks.of(e).lostRequest())
+                                Checks.completes(LOST_REQUEST))
                         .after(counted));
+    }
+
+    private static Verdict wasCalled(Evidence evidence) {
+        require(!evidence.lastTrial().all(Event.Searched.class).isEmpty(), "increment was not called");
+        return pass("increment was called");
+    }
+
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

@@ -1,29 +1,130 @@
 package quorumbook.labs.zookeeper.compareandset;
 
-import java.util.Locale;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import quorumbook.labs.history.Given;
-import quorumbook.labs.history.Note;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Znodes;
+import quorumbook.labs.workload.TreeWalk;
 
-/** The counters of one trial. */
-enum Counter {
-    /** Several workers increment it at once. */
-    RACE,
-    /** The same workers increment it without versions. Its lost updates prove that they did collide. */
-    CONTROL,
-    /** One worker increments it under faults. */
-    LOSS;
+/** The counter of one case. The lab reads it before each of its own updates, so it knows what the program wrote in between. */
+final class Counter {
+    private final Case run;
+    private final String path;
 
-    String path(Given given, Object trial) {
-        return given.value("root") + "/" + name().toLowerCase(Locale.ROOT) + "-" + trial;
+    // Guarded by this.
+    private Znode known;
+    private final List<Change> changes = new ArrayList<>();
+    private boolean deleted;
+
+    /** What the program did between two reads of the lab's. */
+    private record Change(Znode before, Znode after) {
+        int writes() {
+            return after.dataVersion() - before.dataVersion();
+        }
     }
 
-    Note<Long> czxid() {
-        return Note.number("czxid of " + name());
+    Counter(Case run) throws Exception {
+        this.run = run;
+        this.path = run.freshZnode("root") + "/n";
+        // It ends with 9, so that adding 1 to the last byte gives no number.
+        Znodes.create(run.bench(), path, run.given("start").replaceFirst(".$", "9"), CreateMode.PERSISTENT);
+        this.known = TreeWalk.read(run.bench().zooKeeper(), path).orElseThrow();
     }
 
-    /** Empty if the data is no number, or has more than 18 digits. */
-    static Optional<Long> number(String data) {
-        return Optional.of(data).filter(text -> text.matches("-?[0-9]{1,18}")).map(Long::parseLong);
+    String path() {
+        return path;
+    }
+
+    Call increment() {
+        return Call.of("increment", path);
+    }
+
+    /** It adds 2, so that a program that retries with its old value plus 1 overwrites something. */
+    Disturbance rival() {
+        return Disturbance.change("another client adds 2", () -> add(2));
+    }
+
+    /** Adds as another client. Does nothing to a counter that the program has deleted or filled with other text. */
+    synchronized void add(int step) throws KeeperException, InterruptedException {
+        read();
+        Optional<Long> value = number(known);
+        if (deleted || value.isEmpty()) {
+            return;
+        }
+        byte[] next = Long.toString(value.get() + step).getBytes(UTF_8);
+        try {
+            known = TreeWalk.znode(path, next, run.bench().zooKeeper().setData(path, next, known.dataVersion()));
+        } catch (KeeperException.BadVersionException | KeeperException.NoNodeException programWasFaster) {
+            add(step);
+        }
+    }
+
+    private void read() throws KeeperException, InterruptedException {
+        Optional<Znode> now =
+                TreeWalk.read(run.bench().zooKeeper(), path).filter(znode -> znode.czxid() == known.czxid());
+        deleted = now.isEmpty();
+        now.ifPresent(znode -> {
+            changes.add(new Change(known, znode));
+            known = znode;
+        });
+    }
+
+    private static Optional<Long> number(Znode znode) {
+        return Optional.of(znode.data())
+                .filter(text -> text.matches("-?[0-9]{1,18}"))
+                .map(Long::parseLong);
+    }
+
+    /** How often the program has written the counter. */
+    synchronized int writes() throws KeeperException, InterruptedException {
+        read();
+        return changes.stream().mapToInt(Change::writes).sum();
+    }
+
+    synchronized void expectStepsOfOne() throws Exception {
+        read();
+        run.charge(CompareAndSet.BUILDS, () -> {
+            run.expect(!deleted, "the counter stays the same znode", "your program deleted it");
+            changes.forEach(this::expectStepsOfOne);
+        });
+    }
+
+    private void expectStepsOfOne(Change change) {
+        Optional<Long> after = number(change.after());
+        run.expect(
+                after.isPresent(),
+                "the counter holds a number as text",
+                "you set it to {0}",
+                Typos.visible(change.after().data()));
+        long before = number(change.before()).orElseThrow();
+        long due = before + change.writes();
+        run.expect(
+                after.orElseThrow() >= due,
+                "each write adds 1",
+                "you changed {0} to {1}, so an update is lost",
+                before,
+                after.orElseThrow());
+        run.expect(
+                after.orElseThrow() == due, "each write adds 1", "you changed {0} to {1}", before, after.orElseThrow());
+    }
+
+    void expectCounted(int calls) throws Exception {
+        expectStepsOfOne();
+        int writes = writes();
+        run.expect(
+                writes == calls,
+                "each call that returns has added 1",
+                "calls that returned: {0}; added by them: {1}",
+                calls,
+                writes);
     }
 }

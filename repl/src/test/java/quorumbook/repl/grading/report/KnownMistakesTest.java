@@ -161,13 +161,16 @@ class KnownMistakesTest {
         assertThat(known.like(new Handmade("ada", "zookeeper/compare-and-set")
                         .fail(
                                 "every-write-builds-on-the-last",
-                                "in 100 increments, each write adds 1",
-                                "17 updates are lost: overwritten by one that had read the same value")
+                                "when clients share the counter, each write adds 1",
+                                "you changed 1011 to 1010, so an update is lost")
                         .done()))
                 .extracting(Mistake::name)
                 .containsExactly(
+                        "a-lock-that-others-do-not-know",
                         "any-version-will-do",
+                        "counts-on-without-reading",
                         "lock-of-one-jvm",
+                        "makes-up-for-the-lost-in-the-end",
                         "old-value-with-the-new-version",
                         "w3-prints-success-words");
         assertThat(known.like(new Handmade("ada", "kafka/acks")

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Outcome;
@@ -17,11 +18,16 @@ import quorumbook.labs.history.Znode;
  * @param rivals the number of those updates
  * @param writes how often the program set the counter
  */
-record Increment(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
+record Revision1Increment(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
+    /** The value after each of the rival's updates. */
+    private static final Note<Long> UPDATED = Note.number("somebody else has counted");
+
+    /** What each of the following updates adds. */
+    private static final Note<Long> STEP = Note.number("somebody else adds each time");
 
     /** The calls in order, up to the first after which no number was read. */
-    static List<Increment> all(History trial, String path) {
-        List<Increment> increments = new ArrayList<>();
+    static List<Revision1Increment> all(History trial, String path) {
+        List<Revision1Increment> increments = new ArrayList<>();
         long value = trial.given().number("start");
         int version = 0;
         for (Operation call :
@@ -35,14 +41,14 @@ record Increment(int number, Outcome outcome, long by, int rivals, int writes, E
                     .map(Event.TreeSeen.class::cast);
             Optional<Znode> counter =
                     seen.flatMap(tree -> tree.znodes().stream().findFirst());
-            Optional<Long> now = counter.map(Znode::data).flatMap(Counter::number);
+            Optional<Long> now = counter.map(Znode::data).flatMap(Revision1Counter::number);
             if (now.isEmpty()) {
                 break;
             }
-            int rivals = trial.part(call.invoked(), call.ended()).timesNoted(Rival.UPDATED.name());
-            long theirs = rivals * Rival.STEP.in(trial.part(0, call.ended())).orElse(1L);
+            int rivals = trial.part(call.invoked(), call.ended()).timesNoted(UPDATED.name());
+            long theirs = rivals * STEP.in(trial.part(0, call.ended())).orElse(1L);
             int writes = counter.orElseThrow().dataVersion() - version - rivals;
-            increments.add(new Increment(
+            increments.add(new Revision1Increment(
                     increments.size() + 1,
                     call.outcome(),
                     now.get() - value - theirs,

@@ -5,17 +5,16 @@ import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.stopWith;
 import static quorumbook.labs.kit.Verdicts.unknown;
 import static quorumbook.labs.kit.Verdicts.unknownThen;
-import static quorumbook.labs.zookeeper.compareandset.IncrementScenario.LOSS_END;
-import static quorumbook.labs.zookeeper.compareandset.IncrementScenario.RACE_END;
-import static quorumbook.labs.zookeeper.compareandset.IncrementScenario.WRITTEN;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.FaultKind;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Outcome;
@@ -24,17 +23,45 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.ConnectionErrors;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 
-/** Compares the counters of the last trial with the outcomes of the calls. */
-record IncrementChecks(Evidence trial) {
-    private static final int RACED = IncrementScenario.RACERS * IncrementScenario.ROUNDS;
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+record Revision1(Evidence trial) {
+    private static final int RACERS = 4;
+    private static final int ROUNDS = 25;
+    private static final int CALLS_UNDER_FAULTS = 6;
+
+    // How a worker ended before it had made all its calls; empty if none did.
+    private static final Note<String> RACE_END = Note.text("how a copy in the race ended");
+    private static final Note<String> LOSS_END = Note.text("how the copy whose connection was lost ended");
+
+    /** Every value that the race's counter was given, from the transaction log. */
+    private static final Note<List<String>> WRITTEN = Note.words("values of RACE", " ");
+
+    private static final int RACED = RACERS * ROUNDS;
     private static final String LOST_CONNECTION = "a connection was lost, and the lab did not cause that: {0}";
 
-    static IncrementChecks of(Evidence evidence) {
-        return new IncrementChecks(evidence.lastTrial());
+    static Map<String, Judge> judges() {
+        return Map.of(
+                "increment-is-there",
+                e -> of(e).isCallable(),
+                "increment-comes-back",
+                e -> of(e).returns(),
+                "every-write-builds-on-the-last",
+                e -> of(e).noUpdateIsLost(),
+                "what-came-back-is-counted",
+                e -> of(e).allAreCounted(),
+                "no-lost-reply-is-counted-twice",
+                e -> of(e).lostReply(),
+                "no-lost-request-is-taken-for-done",
+                e -> of(e).lostRequest());
+    }
+
+    private static Revision1 of(Evidence evidence) {
+        return new Revision1(evidence.lastTrial());
     }
 
     Verdict isCallable() {
@@ -45,11 +72,11 @@ record IncrementChecks(Evidence trial) {
 
     Verdict returns() {
         if (!trial.get(RACE_END).isEmpty()) {
-            return trial.expected("in each JVM, {0} calls of increment return", IncrementScenario.ROUNDS)
+            return trial.expected("in each JVM, {0} calls of increment return", ROUNDS)
                     .at(RACE_END)
                     .actual("{0}", trial.get(RACE_END));
         }
-        List<Operation> thrown = allCalls(Counter.RACE, RACED).stream()
+        List<Operation> thrown = allCalls(Revision1Counter.RACE, RACED).stream()
                 .filter(call -> !call.isOk())
                 .toList();
         for (Operation call : thrown) {
@@ -69,7 +96,7 @@ record IncrementChecks(Evidence trial) {
         if (increments().isEmpty() && !trial.find(LOSS_END).orElse("").isEmpty()) {
             return failure.at(LOSS_END).actual("{0}", trial.get(LOSS_END));
         }
-        Increment first = first();
+        Revision1Increment first = first();
         // A call that neither read nor counted is refused by the checks that follow.
         boolean returned = first.outcome() instanceof Outcome.Ok;
         if (first.rivals() == 0 && (!returned || first.by() == 1)) {
@@ -90,12 +117,12 @@ record IncrementChecks(Evidence trial) {
     Verdict noUpdateIsLost() {
         List<String> values = trial.find(WRITTEN).orElse(List.of());
         require(
-                counter(Counter.RACE).dataVersion() == values.size() && trial.has(WRITTEN),
+                counter(Revision1Counter.RACE).dataVersion() == values.size() && trial.has(WRITTEN),
                 "the transaction log does not have all writes");
         requireStepsOfOne(values);
-        Optional<Znode> control = snapshot().find(path(Counter.CONTROL));
+        Optional<Znode> control = snapshot().find(path(Revision1Counter.CONTROL));
         if (control.filter(znode -> znode.dataVersion() > RACED).isPresent()) {
-            return expected(Counter.CONTROL, "only the lab writes its control counter, {0} times", RACED)
+            return expected(Revision1Counter.CONTROL, "only the lab writes its control counter, {0} times", RACED)
                     .at(snapshot().event())
                     .actual("your program has written it too");
         }
@@ -103,7 +130,7 @@ record IncrementChecks(Evidence trial) {
                 .orElse(0L);
         require(lost > 0, "the JVMs never collided: even a counter without versions lost nothing");
         return first().by() < 1 && first().writes() > 0
-                ? expected(Counter.LOSS, "what another client writes after your read stays in the counter")
+                ? expected(Revision1Counter.LOSS, "what another client writes after your read stays in the counter")
                         .at(first().after())
                         .actual("increment overwrote that client's update")
                 : pass("each of {0} writes added 1; a counter without versions lost {1} updates", values.size(), lost);
@@ -111,12 +138,12 @@ record IncrementChecks(Evidence trial) {
 
     /** The final value is not enough, since a program may correct it in the end. */
     private void requireStepsOfOne(List<String> values) {
-        Failure failure = expected(Counter.RACE, "in {0} increments, each write adds 1", RACED)
+        Failure failure = expected(Revision1Counter.RACE, "in {0} increments, each write adds 1", RACED)
                 .at(WRITTEN);
         List<Long> steps = new ArrayList<>();
         long before = trial.given().number("start");
         for (String value : values) {
-            long now = Counter.number(value)
+            long now = Revision1Counter.number(value)
                     .orElseThrow(() -> stopWith(failure.actual("one write set it to {0}", Typos.visible(value))));
             steps.add(now - before);
             before = now;
@@ -132,22 +159,24 @@ record IncrementChecks(Evidence trial) {
     }
 
     Verdict allAreCounted() {
-        long moved = moved(counter(Counter.RACE)).orElseThrow();
-        long returned = calls(Counter.RACE).stream().filter(Operation::isOk).count();
-        Failure failure = expected(Counter.RACE, "the value grows by {0}, the number of calls that returned", returned)
+        long moved = moved(counter(Revision1Counter.RACE)).orElseThrow();
+        long returned =
+                calls(Revision1Counter.RACE).stream().filter(Operation::isOk).count();
+        Failure failure = expected(
+                        Revision1Counter.RACE, "the value grows by {0}, the number of calls that returned", returned)
                 .at(snapshot().event());
         if (moved < returned) {
             return failure.actual("{0} updates are missing: increment returned without writing", returned - moved);
         }
         if (moved
-                > calls(Counter.RACE).stream()
+                > calls(Revision1Counter.RACE).stream()
                         .filter(Operation::mayHaveHappened)
                         .count()) {
             return failure.actual("it grew by {0} more", moved - returned);
         }
         return first().by() == 1
                 ? pass("all {0} increments are in the counter", returned)
-                : expected(Counter.LOSS, "an increment that returns adds 1")
+                : expected(Revision1Counter.LOSS, "an increment that returns adds 1")
                         .at(first().after())
                         .actual(
                                 "it added {0}, when another client had been faster {1} times",
@@ -155,10 +184,10 @@ record IncrementChecks(Evidence trial) {
     }
 
     Verdict lostReply() {
-        for (Increment call : under(FaultKind.REPLY_LOST)) {
+        for (Revision1Increment call : under(FaultKind.REPLY_LOST)) {
             int most = call.outcome() instanceof Outcome.Failed ? 0 : 1;
             if (call.by() > most) {
-                return expected(Counter.LOSS, "increment {0} adds at most {1}", call.number(), most)
+                return expected(Revision1Counter.LOSS, "increment {0} adds at most {1}", call.number(), most)
                         .at(call.after())
                         .actual(
                                 "it added {0}: a write was applied, its reply was lost, and you wrote again",
@@ -169,10 +198,10 @@ record IncrementChecks(Evidence trial) {
     }
 
     Verdict lostRequest() {
-        for (Increment call : under(FaultKind.WRITE_LOST)) {
+        for (Revision1Increment call : under(FaultKind.WRITE_LOST)) {
             int least = call.outcome() instanceof Outcome.Ok ? 1 : 0;
             if (call.by() < least) {
-                Failure failure = expected(Counter.LOSS, "increment {0} adds {1}", call.number(), least)
+                Failure failure = expected(Revision1Counter.LOSS, "increment {0} adds {1}", call.number(), least)
                         .at(call.after());
                 return call.rivals() > 0
                         ? failure.actual(
@@ -186,7 +215,7 @@ record IncrementChecks(Evidence trial) {
         return pass("each increment that returned had added 1 by then");
     }
 
-    private List<Increment> under(FaultKind fault) {
+    private List<Revision1Increment> under(FaultKind fault) {
         if (!trial.get(LOSS_END).isEmpty()) {
             throw stopWith(trial.expected("increment returns or throws when the connection is lost for a moment")
                     .at(LOSS_END)
@@ -198,17 +227,16 @@ record IncrementChecks(Evidence trial) {
             throw stopWith(unknownThen(
                     "let increment write with the given zk", "no connection was lost while increment wrote"));
         }
-        counter(Counter.LOSS);
+        counter(Revision1Counter.LOSS);
         require(
                 increments().size()
-                        == allCalls(Counter.LOSS, IncrementScenario.CALLS_UNDER_FAULTS)
-                                .size(),
+                        == allCalls(Revision1Counter.LOSS, CALLS_UNDER_FAULTS).size(),
                 "the counter was not read after each call");
         return increments();
     }
 
     /** Ends the check as failed unless the counter is the lab's own znode and holds a number. */
-    private Znode counter(Counter which) {
+    private Znode counter(Revision1Counter which) {
         long created = trial.get(which.czxid());
         Optional<Znode> znode = snapshot().find(path(which));
         Failure replaced = trial.expected("the counter is still the one that the lab created")
@@ -236,12 +264,12 @@ record IncrementChecks(Evidence trial) {
                 "the counters were not read");
     }
 
-    private List<Operation> calls(Counter which) {
+    private List<Operation> calls(Revision1Counter which) {
         return Operations.of(trial.history())
                 .where(call -> call.request().target().equals(path(which)));
     }
 
-    private List<Operation> allCalls(Counter which, int due) {
+    private List<Operation> allCalls(Revision1Counter which, int due) {
         long ended = calls(which).stream()
                 .filter(call -> call.ended() < trial.history().events().size())
                 .count();
@@ -251,23 +279,24 @@ record IncrementChecks(Evidence trial) {
         return calls(which);
     }
 
-    private List<Increment> increments() {
-        return Increment.all(trial.history(), path(Counter.LOSS));
+    private List<Revision1Increment> increments() {
+        return Revision1Increment.all(trial.history(), path(Revision1Counter.LOSS));
     }
 
-    private Increment first() {
+    private Revision1Increment first() {
         return require(increments().stream().findFirst(), "increment was not run against a faster client");
     }
 
     private Optional<Long> moved(Znode counter) {
-        return Counter.number(counter.data()).map(value -> value - trial.given().number("start"));
+        return Revision1Counter.number(counter.data())
+                .map(value -> value - trial.given().number("start"));
     }
 
-    private String path(Counter which) {
+    private String path(Revision1Counter which) {
         return which.path(trial.given(), trial.get(Trial.NUMBER));
     }
 
-    private Failure expected(Counter shown, String template, Object... arguments) {
+    private Failure expected(Revision1Counter shown, String template, Object... arguments) {
         return trial.expected(template, arguments).see("zk get -s {0}", path(shown));
     }
 

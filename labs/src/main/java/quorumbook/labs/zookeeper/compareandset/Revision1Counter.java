@@ -1,0 +1,29 @@
+package quorumbook.labs.zookeeper.compareandset;
+
+import java.util.Locale;
+import java.util.Optional;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.Note;
+
+/** The counters of a trial of revision 1. */
+enum Revision1Counter {
+    /** Several workers increment it at once. */
+    RACE,
+    /** The same workers increment it without versions. Its lost updates prove that they did collide. */
+    CONTROL,
+    /** One worker increments it under faults. */
+    LOSS;
+
+    String path(Given given, Object trial) {
+        return given.value("root") + "/" + name().toLowerCase(Locale.ROOT) + "-" + trial;
+    }
+
+    Note<Long> czxid() {
+        return Note.number("czxid of " + name());
+    }
+
+    /** Empty if the data is no number, or has more than 18 digits. */
+    static Optional<Long> number(String data) {
+        return Optional.of(data).filter(text -> text.matches("-?[0-9]{1,18}")).map(Long::parseLong);
+    }
+}
