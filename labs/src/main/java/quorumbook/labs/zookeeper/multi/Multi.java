@@ -1,33 +1,34 @@
 package quorumbook.labs.zookeeper.multi;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static quorumbook.labs.kit.Verdicts.pass;
-
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.Check;
-import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.RequestKind;
-import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
-import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Message;
-import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
-import quorumbook.labs.kit.Znodes;
 
 /** A transfer between two accounts as one transaction, while another client changes what the transfer has read. */
 public final class Multi extends Exercise {
     private static final String PLAIN = "nothing else happens";
     private static final String REFUSED = "the money is lacking or the bank is closed";
-    private static final String SOURCE = "another client pays into the source meanwhile";
-    private static final String TARGET = "another client pays into the target meanwhile";
+    private static final String ATOMIC = "a transfer succeeds";
+    private static final String PAID = "another client writes meanwhile";
+    private static final String RACE = "two clients transfer at once";
     private static final String EMPTIED = "another client empties the source meanwhile";
     private static final String CLOSED = "another client closes the bank meanwhile";
+
+    private static final String FROM = "checking";
+    private static final String TO = "savings";
+    private static final int AMOUNT = 20;
+    private static final int CONFLICTS = 25;
 
     public Multi() {
         super(named("zookeeper/multi")
@@ -36,83 +37,112 @@ public final class Multi extends Exercise {
                 .znode("$bank/checking", "100")
                 .znode("$bank/savings", "50")
                 .znode("$bank/journal", "")
-                .trial(1, trial -> new Scenario(trial, trial.freshZnode("bank"), trial.worker("teller")).run()));
+                .search(
+                        2,
+                        Search.when(PLAIN, Multi::plain),
+                        Search.when(REFUSED, Multi::refused),
+                        Search.when(ATOMIC, Multi::atomic),
+                        Search.when(PAID, Multi::payments).budget(21),
+                        Search.when(RACE, Multi::race).budget(4),
+                        Search.when(EMPTIED, Multi::emptied).budget(12),
+                        Search.when(CLOSED, Multi::closed).budget(12)));
     }
 
-    /** Keeps the state that the bank must have, and compares the tree with it after each transfer. */
-    private static final class Scenario {
-        private final Trial trial;
-        private final String bank;
-        private final Worker teller;
-        private final Map<String, Integer> balances = new TreeMap<>();
-        private int entries;
+    /** The same transfer twice, and then a whole balance in the other direction. */
+    private static void plain(Case run) throws Exception {
+        Bank bank = new Bank(run, "rent", "travel");
+        Worker teller = run.worker("teller");
+        bank.expectTransfer(teller, "rent", "travel", AMOUNT, true);
+        bank.expectTransfer(teller, "rent", "travel", AMOUNT, true);
+        bank.expectTransfer(teller, "travel", "rent", bank.balance("travel"), true);
+        bank.expectTransfer(teller, "rent", "travel", 1, true);
+    }
 
-        Scenario(Trial trial, String bank, Worker teller) {
-            this.trial = trial;
-            this.bank = bank;
-            this.teller = teller;
-        }
+    private static void refused(Case run) throws Exception {
+        Bank bank = new Bank(run, FROM, TO);
+        Worker teller = run.worker("teller");
+        bank.expectTransfer(teller, FROM, TO, bank.balance(FROM) + 1, false);
+        run.step("another client closes the bank", () -> bank.setStatus("closed"));
+        bank.expectTransfer(teller, FROM, TO, AMOUNT, false);
+        run.step("another client opens the bank again", () -> bank.setStatus("open"));
+        bank.expectTransfer(teller, FROM, TO, AMOUNT, true);
+    }
 
-        void run() throws Exception {
-            Znodes.recreate(trial.bench(), bank + "/journal", "");
-            Znodes.recreate(trial.bench(), bank + "/status", "open");
-            for (String account : List.of("checking", "savings")) {
-                balances.put(account, 200 + trial.random().nextInt(700));
-                Znodes.recreate(trial.bench(), bank + "/" + account, String.valueOf(balances.get(account)));
-            }
-            trial.phase(PLAIN);
-            teller.start(transfer(30));
-            expect(30);
-            trial.phase(REFUSED);
-            teller.start(transfer(1_000));
-            expect(0);
-            set("status", "closed");
-            teller.start(transfer(10));
-            expect(0);
-            set("status", "open");
-            overlap(SOURCE, "checking", () -> add("checking", 7), 20);
-            overlap(TARGET, "savings", () -> add("savings", 9), 20);
-            overlap(EMPTIED, "checking", () -> add("checking", 5 - balances.getOrDefault("checking", 0)), 0);
-            add("checking", 100);
-            overlap(CLOSED, "status", () -> set("status", "closed"), 0);
-        }
+    private static void atomic(Case run) throws Exception {
+        new Bank(run, FROM, TO).expectTransfer(run.worker("teller"), FROM, TO, AMOUNT, true);
+        run.expect(Bank::isAtomic);
+    }
 
-        /** Transfers 20, and makes the change after the teller has read that znode. */
-        private void overlap(String phase, String read, Trial.Action change, int moved) throws Exception {
-            trial.phase(phase);
-            teller.interleave(RequestKind.GET_DATA, bank + "/" + read, () -> teller.start(transfer(20)), change);
-            expect(moved);
-        }
+    private static void payments(Case run) throws Exception {
+        Bank bank = new Bank(run, FROM, TO);
+        Worker teller = run.worker("teller");
+        run.disturb(
+                teller,
+                payment(bank, FROM),
+                payment(bank, TO),
+                beforeWrite(payment(bank, FROM)).repeated(CONFLICTS),
+                beforeWrite(Disturbance.change("another client closes the bank and opens it again", () -> {
+                    bank.setStatus("closed");
+                    bank.setStatus("open");
+                })));
+        String result = teller.call(bank.transfer(FROM, TO, AMOUNT));
+        run.stopDisturbing();
+        bank.book(FROM, TO, AMOUNT);
+        bank.expectState(true, result);
+    }
 
-        private Call transfer(int amount) {
-            return Call.of("transfer", bank, "checking", "savings", amount);
-        }
+    private static Disturbance payment(Bank bank, String account) {
+        return Disturbance.change("another client pays 7 into {0}", () -> bank.pay(account, 7), account);
+    }
 
-        private void expect(int moved) throws Exception {
-            String result = teller.awaitReturn();
-            balances.merge("checking", -moved, Integer::sum);
-            balances.merge("savings", moved, Integer::sum);
-            entries += moved > 0 ? 1 : 0;
-            Subtree tree = trial.inspect(bank);
-            Map<String, String> seen = tree.childData();
-            seen.keySet().retainAll(balances.keySet());
-            long written = tree.paths().stream()
-                    .filter(path -> path.startsWith(bank + "/journal/"))
-                    .count();
-            String state = "{0}, with the balances {1} and a journal of {2}";
-            teller.expectThat(
-                    "the result of transfer(…)",
-                    Message.of(state, moved > 0, balances, entries),
-                    Message.of(state, result, seen, written));
-        }
+    private static Disturbance beforeWrite(Disturbance change) {
+        return change.on(RequestKind.WRITE).beforeRequest();
+    }
 
-        private void add(String account, int amount) throws Exception {
-            set(account, String.valueOf(balances.merge(account, amount, Integer::sum)));
+    /** Two instances of the program may choose the same name for their journal entries. */
+    private static void race(Case run) throws Exception {
+        Bank bank = new Bank(run, FROM, TO);
+        Worker one = run.worker("teller 1");
+        Worker two = run.worker("teller 2");
+        Call transfer = bank.transfer(FROM, TO, AMOUNT);
+        run.interleave(one, transfer, two, transfer);
+        bank.book(FROM, TO, AMOUNT);
+        bank.book(FROM, TO, AMOUNT);
+        for (String result : List.of(one.awaitReturn(), two.awaitReturn())) {
+            bank.expectState(true, result);
         }
+    }
 
-        private void set(String name, String value) throws Exception {
-            trial.bench().zooKeeper().setData(bank + "/" + name, value.getBytes(UTF_8), -1);
+    private static void emptied(Case run) throws Exception {
+        Bank bank = new Bank(run, FROM, TO);
+        refusedMeanwhile(
+                run,
+                bank,
+                "another client leaves too little in checking",
+                () -> bank.pay(FROM, AMOUNT - 1 - bank.balance(FROM)));
+    }
+
+    private static void closed(Case run) throws Exception {
+        Bank bank = new Bank(run, FROM, TO);
+        refusedMeanwhile(run, bank, "another client closes the bank", () -> bank.setStatus("closed"));
+    }
+
+    /** The payment causes a retry, so that the change is tried there too. After the transaction, the change comes too late. */
+    private static void refusedMeanwhile(Case run, Bank bank, String description, Trial.Action change)
+            throws Exception {
+        Worker teller = run.worker("teller");
+        AtomicBoolean succeeds = new AtomicBoolean(true);
+        Disturbance refusal = Disturbance.change(description, () -> {
+            succeeds.set(bank.hasJournalEntry());
+            change.run();
+        });
+        run.disturb(teller, refusal.on(RequestKind.READ), beforeWrite(payment(bank, TO)));
+        String result = teller.call(bank.transfer(FROM, TO, AMOUNT));
+        run.stopDisturbing();
+        if (succeeds.get()) {
+            bank.book(FROM, TO, AMOUNT);
         }
+        bank.expectState(succeeds.get(), result);
     }
 
     @Override
@@ -125,12 +155,12 @@ public final class Multi extends Exercise {
                         Checks.callable(
                                 "boolean transfer(String bank, String from, String to, int amount)",
                                 Checks.completes(PLAIN, REFUSED))),
-                check(atomic, "both balances and the journal change in one transaction", Multi::isAtomic)
+                check(atomic, "both balances and the journal change in one transaction", Checks.completes(ATOMIC))
                         .after("transfer-works"),
                 check(
                                 "no-update-is-lost",
                                 "a transfer succeeds beside another client's payment",
-                                Checks.completes(SOURCE, TARGET))
+                                Checks.completes(PAID, RACE))
                         .after(atomic),
                 check(
                                 "no-account-is-overdrawn",
@@ -144,22 +174,8 @@ public final class Multi extends Exercise {
                         .after(atomic));
     }
 
-    private static Verdict isAtomic(Evidence evidence) {
-        Evidence phase = evidence.phase(PLAIN);
-        Subtree tree = phase.tree();
-        List<Znode> written = tree.descendants().stream()
-                .filter(znode -> tree.name(znode).matches("checking|savings|journal/.*"))
-                .toList();
-        List<String> zxids = written.stream()
-                .map(znode -> Message.hex(znode.mzxid()))
-                .distinct()
-                .toList();
-        return zxids.size() == 1
-                ? pass("all three znodes were written by transaction {0}", zxids)
-                : phase.expected("both accounts and the journal entry have the same mZxid")
-                        .at(tree.event())
-                        .actual(
-                                "they were written by {0} transactions, so a crash between them leaves half a transfer",
-                                zxids.size());
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

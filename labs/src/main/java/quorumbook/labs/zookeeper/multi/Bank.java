@@ -1,0 +1,149 @@
+package quorumbook.labs.zookeeper.multi;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
+import quorumbook.labs.workload.TreeWalk;
+
+/** The bank of one case: what other clients do to it, and the state that it must have after each transfer. */
+final class Bank {
+    private final Case run;
+    private final String root;
+
+    // Guarded by this.
+    private final Map<String, Integer> balances = new TreeMap<>();
+    private String status = "open";
+    private int entries;
+
+    Bank(Case run, String... accounts) throws Exception {
+        this.run = run;
+        this.root = run.freshZnode("bank");
+        Znodes.create(run.bench(), root + "/journal", "", CreateMode.PERSISTENT);
+        Znodes.create(run.bench(), root + "/status", status, CreateMode.PERSISTENT);
+        for (String account : accounts) {
+            int balance = 200 + run.random().nextInt(700);
+            balances.put(account, balance);
+            Znodes.create(run.bench(), root + "/" + account, String.valueOf(balance), CreateMode.PERSISTENT);
+        }
+    }
+
+    Call transfer(String from, String to, int amount) {
+        return Call.of("transfer", root, from, to, amount);
+    }
+
+    synchronized int balance(String account) {
+        return balances.getOrDefault(account, 0);
+    }
+
+    /** Adds to what the znode holds, since the program's transaction may have been applied already. */
+    synchronized void pay(String account, int amount) throws KeeperException, InterruptedException {
+        ZooKeeper client = run.bench().zooKeeper();
+        Optional<Znode> found = TreeWalk.read(client, root + "/" + account)
+                .filter(znode -> znode.data().matches("-?\\d{1,9}"));
+        run.expect(
+                found.isPresent(),
+                "{0} holds a balance as decimal text",
+                "it is missing or holds something else",
+                account);
+        Znode znode = found.orElseThrow();
+        try {
+            client.setData(
+                    znode.path(),
+                    String.valueOf(Integer.parseInt(znode.data()) + amount).getBytes(UTF_8),
+                    znode.dataVersion());
+            balances.merge(account, amount, Integer::sum);
+        } catch (KeeperException.BadVersionException programWasFaster) {
+            pay(account, amount);
+        }
+    }
+
+    synchronized void setStatus(String next) throws KeeperException, InterruptedException {
+        status = next;
+        run.bench().zooKeeper().setData(root + "/status", next.getBytes(UTF_8), -1);
+    }
+
+    boolean hasJournalEntry() throws KeeperException, InterruptedException {
+        return !run.bench().zooKeeper().getChildren(root + "/journal", false).isEmpty();
+    }
+
+    /** Adds a transfer to the expected state. */
+    synchronized void book(String from, String to, int amount) {
+        balances.merge(from, -amount, Integer::sum);
+        balances.merge(to, amount, Integer::sum);
+        entries++;
+    }
+
+    /** Calls transfer while nothing else happens. */
+    void expectTransfer(Worker teller, String from, String to, int amount, boolean succeeds) throws Exception {
+        run.step(
+                "the lab asks for a transfer of {0} from {1} to {2}",
+                () -> teller.start(transfer(from, to, amount)), amount, from, to);
+        if (succeeds) {
+            book(from, to, amount);
+        }
+        expectState(succeeds, teller.awaitReturn());
+    }
+
+    synchronized void expectState(boolean succeeds, String result) throws KeeperException, InterruptedException {
+        Subtree tree = run.inspect(root);
+        Map<String, String> seen = tree.childData();
+        String seenStatus = seen.getOrDefault("status", "");
+        seen.keySet().retainAll(balances.keySet());
+        List<Znode> journal = tree.descendants().stream()
+                .filter(znode -> tree.name(znode).matches("journal/[^/]+"))
+                .toList();
+        run.expect(
+                result.equals(String.valueOf(succeeds))
+                        && seen.toString().equals(balances.toString())
+                        && journal.size() == entries,
+                "transfer returns {0}, with the balances {1} and a journal of {2}",
+                "it returned {3}, with the balances {4} and a journal of {5}",
+                succeeds,
+                balances,
+                entries,
+                result,
+                seen,
+                journal.size());
+        run.expect(seenStatus.equals(status), "status stays {0}", "it holds {1}", status, Typos.visible(seenStatus));
+        run.expect(
+                journal.stream().allMatch(entry -> entry.ephemeralOwner() == 0),
+                "the journal keeps one child for each transfer",
+                "the entry is ephemeral, so it is deleted when your session ends");
+    }
+
+    /** Judges the snapshot after a bank's first transfer. */
+    static Verdict isAtomic(Evidence phase) {
+        Subtree tree = phase.tree();
+        List<Znode> written = tree.descendants().stream()
+                .filter(znode -> tree.name(znode).matches("checking|savings|journal/.*"))
+                .toList();
+        List<String> zxids = written.stream()
+                .map(znode -> Message.hex(znode.mzxid()))
+                .distinct()
+                .toList();
+        return zxids.size() == 1
+                ? pass("all three znodes were written by transaction {0}", zxids)
+                : phase.expected("both accounts and the journal entry have the same mZxid")
+                        .at(tree.event())
+                        .actual(
+                                "they were written by {0} transactions, so a crash between them leaves half a transfer",
+                                zxids.size());
+    }
+}
