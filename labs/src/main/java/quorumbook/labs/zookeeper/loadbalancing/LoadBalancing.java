@@ -1,51 +1,48 @@
 package quorumbook.labs.zookeeper.loadbalancing;
 
-import static quorumbook.labs.kit.Verdicts.pass;
-import static quorumbook.labs.kit.Verdicts.require;
-import static quorumbook.labs.kit.Verdicts.stopWith;
-
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZKUtil;
+import java.util.function.Predicate;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
-import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
-import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
-import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
-import quorumbook.labs.kit.Znodes;
-import quorumbook.labs.workload.TreeWalk;
 
 /** Soft load balancing: the server with the fewest accesses takes the next request. */
 public final class LoadBalancing extends Exercise {
-    private static final String IN_TURN = "clients choose one after the other";
-    private static final String RACE = "three clients choose at once";
-    private static final String LEAVE = "a server leaves while a client chooses";
-    private static final String JOIN_AT_ZERO = "a server joins with a count of 0";
-    private static final String JOIN = "addServer adds a server";
-    private static final String LOST_REPLY = "the reply to a write is lost";
-
-    private static final String NEW = "new";
-    private static final int REQUESTS = 12;
-    private static final Question<Long> SHARE = new Question<>(
+    static final String SIGNATURES = "String choose(String pool) and addServer(String pool, String name)";
+    static final Question<Long> SHARE = new Question<>(
             "requests-to-the-new-one",
             "Three servers have a count of 20, and a new one has 0. How many of the next 12 requests does it get?",
             AnswerType.number());
+
+    private static final String IN_TURN = "clients choose one after the other";
+    private static final String RIVALS = "other clients choose meanwhile";
+    private static final String RACE = "two clients choose at once";
+    private static final String LEAVE = "a server leaves while a client chooses";
+    private static final String JOIN_AT_ZERO = "a server joins with a count of 0";
+    private static final String JOIN = "addServer adds a server";
+    private static final String LOSS = "the connection is lost";
+
+    private static final String NEW = "new";
+    private static final int REQUESTS = 12;
+    private static final int CONFLICTS = 12;
+    private static final String NOT_LOST = "no-access-is-lost";
+    private static final Note<Long> RUSH = Note.number("requests to the server that joined with 0");
 
     public LoadBalancing() {
         super(named("zookeeper/load-balancing")
@@ -54,77 +51,141 @@ public final class LoadBalancing extends Exercise {
                 .znode("$pool/web1", "3")
                 .znode("$pool/web2", "0")
                 .znode("$pool/web3", "1")
-                .trial(3, trial -> new Scenario(trial, trial.freshZnode("pool"), trial.workers("client", 3)).run()));
+                .trial(2, LoadBalancing::trial));
     }
 
-    private record Scenario(Trial trial, String pool, List<Worker> clients) {
+    /** The experiment for the question comes early, so that a later failure does not hide its result. */
+    private static void trial(Trial trial) throws Exception {
+        trial.search(
+                Search.when(IN_TURN, LoadBalancing::inTurn, LoadBalancing::largeCounts),
+                Search.when(JOIN_AT_ZERO, run -> trial.note(RUSH, joinAtZero(run))),
+                Search.when(RIVALS, LoadBalancing::rivals).budget(12),
+                Search.when(RACE, LoadBalancing::race).budget(7),
+                Search.when(LEAVE, LoadBalancing::leave).budget(15),
+                Search.when(JOIN, run -> join(run, 20), run -> join(run, 1_000_000)),
+                Search.when(LOSS, LoadBalancing::loss).budget(18));
+    }
 
-        void run() throws Exception {
-            Call choose = Call.of("choose", pool);
-            Worker first = clients.get(0);
-            // 10 sorts before 9 as text.
-            begin(IN_TURN, 11, 8, 9);
-            for (int request = 0; request < 7; request++) {
-                clients.get(request % 2).call(choose);
-                trial.inspect(pool);
-            }
-
-            begin(RACE, 20, 20, 20);
-            for (int round = 0; round < 3; round++) {
-                trial.race(clients, pool, client -> choose);
-                trial.inspect(pool);
-            }
-
-            begin(LEAVE, 0, 20, 20);
-            String least = new Subtree(TreeWalk.see(
-                            trial.bench().zooKeeper(), pool, trial.bench().clock()))
-                    .children().stream()
-                            .filter(server -> server.data().equals("0"))
-                            .findFirst()
-                            .orElseThrow()
-                            .path();
-            first.interleave(
-                    RequestKind.GET_CHILDREN,
-                    pool,
-                    () -> first.start(choose),
-                    () -> Znodes.delete(trial.bench(), least));
-            first.awaitReturn();
-            trial.inspect(pool);
-
-            begin(JOIN_AT_ZERO, 20, 20, 20);
-            Znodes.create(trial.bench(), pool + "/" + NEW, "0", CreateMode.PERSISTENT);
-            for (int request = 0; request < REQUESTS; request++) {
-                first.call(choose);
-            }
-
-            int count = 30 + trial.random().nextInt(900);
-            begin(JOIN, count, count, count);
-            clients.get(1).call(Call.of("addServer", pool, NEW));
-            for (int request = 0; request < REQUESTS; request++) {
-                first.call(choose);
-            }
-
-            begin(LOST_REPLY, 20, 20, 20);
-            trial.during(new Fault.LostReply(first.link(), RequestKind.WRITE, pool), () -> first.tryCall(choose));
-            trial.inspect(pool);
+    /** 10 sorts before 9 as text. */
+    private static void inTurn(Case run) throws Exception {
+        Pool pool = new Pool(run, 11, 8, 9);
+        List<Worker> clients = run.workers("client", 2);
+        for (int request = 0; request < 7; request++) {
+            pool.expectChosen(clients.get(request % 2).call(pool.choose()));
         }
+    }
 
-        /** Begins a phase with three new servers that have these counts, in a random order. */
-        private void begin(String phase, Integer... counts) throws KeeperException, InterruptedException {
-            trial.phase(phase);
-            for (String server : trial.bench().zooKeeper().getChildren(pool, false)) {
-                ZKUtil.deleteRecursive(trial.bench().zooKeeper(), pool + "/" + server);
-            }
-            List<Integer> shuffled = new ArrayList<>(List.of(counts));
-            Collections.shuffle(shuffled, trial.random());
-            for (int server = 0; server < counts.length; server++) {
-                Znodes.create(
-                        trial.bench(),
-                        pool + "/web" + (server + 1),
-                        shuffled.get(server).toString(),
-                        CreateMode.PERSISTENT);
-            }
-            trial.inspect(pool);
+    private static void largeCounts(Case run) throws Exception {
+        Pool pool = new Pool(run, 1_000_002, 1_000_001, 1_000_002, 1_000_002, 1_000_000);
+        Worker client = run.worker("client");
+        for (int request = 0; request < 3; request++) {
+            pool.expectChosen(client.call(pool.choose()));
+        }
+    }
+
+    /** After three more requests, web2 is no longer the least used. Only {@link #race} is fair to a program with a lock. */
+    private static void rivals(Case run) throws Exception {
+        Pool pool = new Pool(run, 21, 19, 21);
+        Worker client = run.worker("client");
+        pool.expectChosen(client.call(pool.choose()));
+        if (!pool.mayUseLock(client)) {
+            Disturbance others = Disturbance.change("other clients choose three times", () -> pool.chooseAsOthers(3));
+            run.disturb(
+                    client, others, others.on(RequestKind.WRITE).beforeRequest().repeated(CONFLICTS));
+            chooseOnce(run, pool, client);
+        }
+    }
+
+    private static void race(Case run) throws Exception {
+        Pool pool = new Pool(run, 20, 20, 20);
+        Worker one = run.worker("client 1");
+        Worker two = run.worker("client 2");
+        run.interleave(one, pool.choose(), two, pool.choose());
+        pool.expectChosen(one.awaitReturn(), two.awaitReturn());
+    }
+
+    private static void leave(Case run) throws Exception {
+        Pool pool = new Pool(run, 22, 0, 20);
+        Worker client = run.worker("client");
+        run.disturb(client, pool.departureOf("web2"), pool.departureOf("web3"));
+        chooseOnce(run, pool, client);
+    }
+
+    private static void chooseOnce(Case run, Pool pool, Worker client) throws Exception {
+        String chosen = client.call(pool.choose());
+        run.stopDisturbing();
+        pool.expectChosen(chosen);
+    }
+
+    private static long joinAtZero(Case run) throws Exception {
+        Pool pool = new Pool(run, 20, 20, 20);
+        pool.add(NEW, 0);
+        return share(pool, run.worker("client"));
+    }
+
+    /** The client has chosen before, so a list of servers that it keeps is out of date. */
+    private static void join(Case run, long count) throws Exception {
+        Pool pool = new Pool(run, count, count - 1, count);
+        Worker client = run.worker("client");
+        pool.expectChosen(client.call(pool.choose()));
+        Worker server = run.worker("server");
+        if (!pool.mayUseLock(client)) {
+            run.disturbAlways(
+                    server,
+                    Disturbance.change(
+                                    "another client reads the counts",
+                                    () -> pool.expectLessBehindThan(NEW, REQUESTS / 2))
+                            .on(RequestKind.WRITE));
+        }
+        server.call(pool.addServer(NEW));
+        run.stopDisturbing();
+        long share = share(pool, client);
+        run.expect(
+                share >= 1 && share <= REQUESTS / 2,
+                "it gets from 1 to {0} of the next {1} requests",
+                "it got {2}, after it had joined three servers with a count of {3}",
+                REQUESTS / 2,
+                REQUESTS,
+                share,
+                count);
+    }
+
+    private static long share(Pool pool, Worker client) throws Exception {
+        long share = 0;
+        for (int request = 0; request < REQUESTS; request++) {
+            share += client.call(pool.choose()).equals(NEW) ? 1 : 0;
+        }
+        return share;
+    }
+
+    private static void loss(Case run) throws Exception {
+        Pool pool = new Pool(run, 21, 19, 21);
+        Worker client = run.worker("client");
+        pool.expectChosen(client.call(pool.choose()));
+        boolean locksNothing = !pool.mayUseLock(client);
+        Predicate<ClientRequest> unlockedWrite = request -> request.is(RequestKind.WRITE) && locksNothing;
+        run.disturb(
+                client,
+                Disturbance.lostReply(),
+                Disturbance.lostRequest().on(RequestKind.WRITE),
+                Disturbance.disconnection(
+                                "this reply is lost, and other clients choose three times",
+                                () -> pool.chooseAsOthers(3))
+                        .where(unlockedWrite),
+                Disturbance.disconnection(
+                                "this request is lost, and another client chooses", () -> pool.chooseAsOthers(1))
+                        .where(unlockedWrite)
+                        .beforeRequest());
+        Event.Called call = client.tryCall(pool.choose());
+        run.stopDisturbing();
+        long added = pool.added();
+        run.expect(
+                added <= 1,
+                "one request adds at most 1 to the counts",
+                "it added {0}: the first write was applied, and only its reply was lost",
+                added);
+        if (call.end() == Event.CallEnd.RETURNED) {
+            run.charge(NOT_LOST, () -> pool.expectChosen(call.value()));
         }
     }
 
@@ -135,18 +196,13 @@ public final class LoadBalancing extends Exercise {
                 check(
                         first,
                         "choose picks the server with the lowest count, and adds 1 to it",
-                        Checks.callable(
-                                "String choose(String pool) and addServer(String pool, String name)",
-                                e -> countsMatch(e.phase(IN_TURN)))),
+                        Checks.callable(SIGNATURES, Checks.completes(IN_TURN))),
                 check(
-                                "no-access-is-lost",
+                                NOT_LOST,
                                 "clients that choose at once lose no access and stay balanced",
-                                e -> countsMatch(e.phase(RACE)))
+                                Checks.completes(RIVALS, RACE))
                         .after(first),
-                check(
-                                "a-leaving-server-is-skipped",
-                                "a server that has just left is skipped",
-                                LoadBalancing::skipsTheServerThatLeft)
+                check("a-leaving-server-is-skipped", "a server that has just left is skipped", Checks.completes(LEAVE))
                         .after(first),
                 check(
                                 "you-predicted-the-rush",
@@ -156,102 +212,24 @@ public final class LoadBalancing extends Exercise {
                 check(
                                 "a-new-server-gets-its-share",
                                 "a server added by addServer gets a fair share",
-                                LoadBalancing::fairShare)
+                                Checks.completes(JOIN))
                         .after(first),
                 check(
                                 "no-access-is-counted-twice",
                                 "a write whose reply was lost is not made again",
-                                LoadBalancing::countedOnce)
+                                Checks.completes(LOSS))
                         .after(first));
-    }
-
-    private static Map<String, Long> counts(Evidence phase, Event.TreeSeen seen) {
-        Map<String, Long> counts = new TreeMap<>();
-        new Subtree(seen).childData().forEach((server, data) -> {
-            if (!data.matches("\\d{1,9}")) {
-                throw stopWith(phase.expected("each server's znode holds its count as text")
-                        .at(seen)
-                        .actual("{0} holds {1}", server, Typos.visible(data)));
-            }
-            counts.put(server, Long.parseLong(data));
-        });
-        return counts;
-    }
-
-    /** Between two snapshots, the calls must have taken least used servers, in some order, and nothing else may have changed. */
-    private static Verdict countsMatch(Evidence phase) {
-        List<Event.TreeSeen> snapshots = phase.all(Event.TreeSeen.class);
-        require(snapshots.size() > 1, "the counts were not read");
-        for (int at = 1; at < snapshots.size(); at++) {
-            Event.TreeSeen after = snapshots.get(at);
-            List<String> all = phase.before(after).results("choose");
-            List<String> chosen = all.subList(
-                    phase.before(snapshots.get(at - 1)).results("choose").size(), all.size());
-            require(!chosen.isEmpty(), "no call was recorded between two snapshots");
-            Map<String, Long> before = counts(phase, snapshots.get(at - 1));
-            Map<String, Long> due = new TreeMap<>(before);
-            chosen.forEach(server -> due.computeIfPresent(server, (name, count) -> count + 1));
-            if (chosen.stream()
-                    .anyMatch(server -> due.getOrDefault(server, Long.MAX_VALUE) - 1 > Collections.min(due.values()))) {
-                return phase.expected("each request goes to a server with the lowest count")
-                        .at(after)
-                        .actual("with the counts {0} you chose {1}", before, chosen);
-            }
-            if (!counts(phase, after).equals(due)) {
-                return phase.expected("the counts {0}, after you chose {1}", due, chosen)
-                        .at(after)
-                        .actual("{0}", counts(phase, after));
-            }
-        }
-        return pass("each request went to a least used server and was counted once");
-    }
-
-    private static Verdict skipsTheServerThatLeft(Evidence evidence) {
-        Evidence phase = evidence.phase(LEAVE);
-        String chosen = require(phase.results("choose").stream().findFirst(), "choose did not return");
-        return phase.tree().childData().containsKey(chosen)
-                ? pass("you chose {0}, which is still there", chosen)
-                : phase.expected("one of the servers that are still there")
-                        .at(Event.TreeSeen.class)
-                        .actual("you chose {0}", Typos.visible(chosen));
-    }
-
-    private static long share(Evidence phase) {
-        require(phase.results("choose").size() == REQUESTS, "not all requests were made");
-        return Collections.frequency(phase.results("choose"), NEW);
     }
 
     private static Verdict prediction(Evidence evidence) {
         Prediction<Long> prediction = SHARE.answer(evidence);
-        long share = share(evidence.phase(JOIN_AT_ZERO));
+        long share = evidence.phase(JOIN_AT_ZERO).get(RUSH);
         return prediction.compare(
                 share, "it got {0}: it has the lowest count until it has caught up with the others", share);
     }
 
-    private static Verdict fairShare(Evidence evidence) {
-        Evidence phase = evidence.phase(JOIN);
-        long share = share(phase);
-        return share >= 1 && share <= REQUESTS / 2
-                ? pass("the new server got {0} of {1} requests", share, REQUESTS)
-                : phase.expected(
-                                "the fourth server gets from 1 to {0} of the next {1} requests", REQUESTS / 2, REQUESTS)
-                        .at(phase.calls("addServer").toArray(Event[]::new))
-                        .actual("it got {0}", share);
-    }
-
-    private static Verdict countedOnce(Evidence evidence) {
-        Evidence phase = evidence.phase(LOST_REPLY);
-        List<Long> sums = phase.all(Event.TreeSeen.class).stream()
-                .map(seen -> counts(phase, seen).values().stream()
-                        .mapToLong(Long::longValue)
-                        .sum())
-                .toList();
-        require(sums.size() == 2, "the counts were not read before and after");
-        long added = sums.get(1) - sums.get(0);
-        return added == 1
-                ? pass("the access was counted once")
-                : phase.expected("one request adds 1 to the counts")
-                        .at(Event.TreeSeen.class)
-                        .actual("it added {0}: the first write was applied, and only its reply was lost", added);
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

@@ -1,0 +1,139 @@
+package quorumbook.labs.zookeeper.loadbalancing;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.stopWith;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Prediction;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Typos;
+
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+final class Revision1 {
+    private static final String IN_TURN = "clients choose one after the other";
+    private static final String RACE = "three clients choose at once";
+    private static final String LEAVE = "a server leaves while a client chooses";
+    private static final String JOIN_AT_ZERO = "a server joins with a count of 0";
+    private static final String JOIN = "addServer adds a server";
+    private static final String LOST_REPLY = "the reply to a write is lost";
+
+    private static final String NEW = "new";
+    private static final int REQUESTS = 12;
+
+    private Revision1() {}
+
+    static Map<String, Judge> judges() {
+        return Map.of(
+                "least-used-is-chosen",
+                Checks.callable(LoadBalancing.SIGNATURES, e -> countsMatch(e.phase(IN_TURN))),
+                "no-access-is-lost",
+                e -> countsMatch(e.phase(RACE)),
+                "a-leaving-server-is-skipped",
+                Revision1::skipsTheServerThatLeft,
+                "you-predicted-the-rush",
+                Revision1::prediction,
+                "a-new-server-gets-its-share",
+                Revision1::fairShare,
+                "no-access-is-counted-twice",
+                Revision1::countedOnce);
+    }
+
+    private static Map<String, Long> counts(Evidence phase, Event.TreeSeen seen) {
+        Map<String, Long> counts = new TreeMap<>();
+        new Subtree(seen).childData().forEach((server, data) -> {
+            if (!data.matches("\\d{1,9}")) {
+                throw stopWith(phase.expected("each server's znode holds its count as text")
+                        .at(seen)
+                        .actual("{0} holds {1}", server, Typos.visible(data)));
+            }
+            counts.put(server, Long.parseLong(data));
+        });
+        return counts;
+    }
+
+    /** Between two snapshots, the calls must have taken least used servers, in some order, and nothing else may have changed. */
+    private static Verdict countsMatch(Evidence phase) {
+        List<Event.TreeSeen> snapshots = phase.all(Event.TreeSeen.class);
+        require(snapshots.size() > 1, "the counts were not read");
+        for (int at = 1; at < snapshots.size(); at++) {
+            Event.TreeSeen after = snapshots.get(at);
+            List<String> all = phase.before(after).results("choose");
+            List<String> chosen = all.subList(
+                    phase.before(snapshots.get(at - 1)).results("choose").size(), all.size());
+            require(!chosen.isEmpty(), "no call was recorded between two snapshots");
+            Map<String, Long> before = counts(phase, snapshots.get(at - 1));
+            Map<String, Long> due = new TreeMap<>(before);
+            chosen.forEach(server -> due.computeIfPresent(server, (name, count) -> count + 1));
+            if (chosen.stream()
+                    .anyMatch(server -> due.getOrDefault(server, Long.MAX_VALUE) - 1 > Collections.min(due.values()))) {
+                return phase.expected("each request goes to a server with the lowest count")
+                        .at(after)
+                        .actual("with the counts {0} you chose {1}", before, chosen);
+            }
+            if (!counts(phase, after).equals(due)) {
+                return phase.expected("the counts {0}, after you chose {1}", due, chosen)
+                        .at(after)
+                        .actual("{0}", counts(phase, after));
+            }
+        }
+        return pass("each request went to a least used server and was counted once");
+    }
+
+    private static Verdict skipsTheServerThatLeft(Evidence evidence) {
+        Evidence phase = evidence.phase(LEAVE);
+        String chosen = require(phase.results("choose").stream().findFirst(), "choose did not return");
+        return phase.tree().childData().containsKey(chosen)
+                ? pass("you chose {0}, which is still there", chosen)
+                : phase.expected("one of the servers that are still there")
+                        .at(Event.TreeSeen.class)
+                        .actual("you chose {0}", Typos.visible(chosen));
+    }
+
+    private static long share(Evidence phase) {
+        require(phase.results("choose").size() == REQUESTS, "not all requests were made");
+        return Collections.frequency(phase.results("choose"), NEW);
+    }
+
+    private static Verdict prediction(Evidence evidence) {
+        Prediction<Long> prediction = LoadBalancing.SHARE.answer(evidence);
+        long share = share(evidence.phase(JOIN_AT_ZERO));
+        return prediction.compare(
+                share, "it got {0}: it has the lowest count until it has caught up with the others", share);
+    }
+
+    private static Verdict fairShare(Evidence evidence) {
+        Evidence phase = evidence.phase(JOIN);
+        long share = share(phase);
+        return share >= 1 && share <= REQUESTS / 2
+                ? pass("the new server got {0} of {1} requests", share, REQUESTS)
+                : phase.expected(
+                                "the fourth server gets from 1 to {0} of the next {1} requests", REQUESTS / 2, REQUESTS)
+                        .at(phase.calls("addServer").toArray(Event[]::new))
+                        .actual("it got {0}", share);
+    }
+
+    private static Verdict countedOnce(Evidence evidence) {
+        Evidence phase = evidence.phase(LOST_REPLY);
+        List<Long> sums = phase.all(Event.TreeSeen.class).stream()
+                .map(seen -> counts(phase, seen).values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum())
+                .toList();
+        require(sums.size() == 2, "the counts were not read before and after");
+        long added = sums.get(1) - sums.get(0);
+        return added == 1
+                ? pass("the access was counted once")
+                : phase.expected("one request adds 1 to the counts")
+                        .at(Event.TreeSeen.class)
+                        .actual("it added {0}: the first write was applied, and only its reply was lost", added);
+    }
+}
