@@ -1,26 +1,31 @@
 package quorumbook.labs.zookeeper.sizelimit;
 
-import static quorumbook.labs.kit.Verdicts.pass;
-import static quorumbook.labs.kit.Verdicts.require;
-
 import java.util.List;
+import java.util.Map;
 import quorumbook.labs.Check;
-import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.ServerSettings;
-import quorumbook.labs.history.Event;
-import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Checks;
-import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
 
 /** The limit of about 1 MB on a packet, and a larger document that is stored as chunks and a manifest. */
 public final class SizeLimit extends Exercise {
-    /** Room for the last few documents, even in Base64, but not for all that the trial stores. */
-    private static final long MAX_STORED = 7_000_000;
+    static final String SIGNATURES = "void store(String path, byte[] document) and byte[] load(String path)";
+
+    private static final String IN_TURN = "documents are stored and loaded in turn";
+    private static final String STORE_PAUSED = "store is paused after a write";
+    private static final String LOAD_PAUSED = "the document is replaced during a load";
+    private static final String BOTH_PAUSED = "load and store overlap";
+    private static final String OFTEN = "the document is replaced again and again";
+    private static final String MANY = "five documents were stored";
+
+    /** The cases share JVMs, which have 128 MB in the sandbox. */
+    private static final int PARALLELISM = 4;
 
     private static final Question<String> TOO_LARGE = new Question<>(
             "too-large",
@@ -42,13 +47,27 @@ public final class SizeLimit extends Exercise {
 
     private static void trial(Trial trial) throws Exception {
         PacketLimit.measure(trial, trial.given("blob"));
-        new DocumentScenario(trial).run();
+        trial.closeAtEnd(() -> ServerMemory.free(trial));
+        trial.search(
+                Search.when(IN_TURN, DocumentScenarios::inTurn),
+                Search.when(STORE_PAUSED, DocumentScenarios::storePaused),
+                Search.when(LOAD_PAUSED, DocumentScenarios::replacedTwice)
+                        .budget(7)
+                        .parallelism(PARALLELISM),
+                Search.when(BOTH_PAUSED, DocumentScenarios::bothPaused)
+                        .budget(16)
+                        .parallelism(PARALLELISM),
+                Search.when(OFTEN, DocumentScenarios::replacedOften).budget(3),
+                Search.when(MANY, DocumentScenarios::manyStores));
     }
 
-    /** The trial uses about a fifth. The rest is for the learner's own experiments, which a submission repeats. */
+    /**
+     * The trial uses about 800, or twice that if the program sends each chunk with both setData and create. The rest is for the
+     * learner's own experiments, which a submission repeats.
+     */
     @Override
     public int trafficMegabytes() {
-        return 1024;
+        return 2048;
     }
 
     @Override
@@ -69,64 +88,23 @@ public final class SizeLimit extends Exercise {
                 check(
                         loaded,
                         "another client loads the document that was stored",
-                        Checks.callable(
-                                "void store(String path, byte[] document) and byte[] load(String path)",
-                                SizeLimit::isLoaded)),
+                        Checks.callable(SIGNATURES, Checks.completes(IN_TURN))),
                 check(
                                 duringStore,
                                 "load returns a whole document while store is half done",
-                                e -> isNeverMixed(e, DocumentScenario.STORE_PAUSED))
+                                Checks.completes(STORE_PAUSED))
                         .after(loaded),
                 check(
                                 "load-survives-a-replacement",
                                 "load returns a whole document although it is replaced meanwhile",
-                                e -> isNeverMixed(e, DocumentScenario.LOAD_PAUSED))
+                                Checks.completes(LOAD_PAUSED, BOTH_PAUSED, OFTEN))
                         .after(duringStore),
-                check("old-chunks-are-deleted", "old documents do not pile up", SizeLimit::oldChunksAreDeleted)
+                check("old-chunks-are-deleted", "old documents do not pile up", Checks.completes(MANY))
                         .after(loaded));
     }
 
-    /** The size comes first, since a lost connection without a known cause gives unknown. */
-    private static Verdict isLoaded(Evidence evidence) {
-        long longest = evidence.lastTrial().get(DocumentScenario.LONGEST_PACKET);
-        return longest > PacketLimit.BYTES
-                ? evidence.expected("no request or reply has more than {0} bytes", PacketLimit.BYTES)
-                        .at(DocumentScenario.LONGEST_PACKET)
-                        .actual("one had {0} bytes, which ends the connection each time", longest)
-                : Checks.completes(DocumentScenario.FIRST, DocumentScenario.SHORTER)
-                        .judge(evidence);
-    }
-
-    private static Verdict isNeverMixed(Evidence evidence, String name) {
-        Evidence trial = evidence.lastTrial();
-        Note<String> blocked = DocumentScenario.BLOCKED.of(name);
-        if (trial.has(blocked)) {
-            return trial.expected("when {0}, {1}(…) does not wait for the other client", name, trial.get(blocked))
-                    .at(blocked)
-                    .actual("it had not returned after {0} s", DocumentScenario.PAUSE.toSeconds());
-        }
-        Evidence phase = evidence.phase(name);
-        List<String> stored = phase.events(DocumentScenario.DOCUMENT).stream()
-                .map(Event.Noted::value)
-                .toList();
-        long pauses = phase.get(DocumentScenario.PAUSES);
-        require(pauses > 0, "the lab could not pause your program between two requests");
-        for (Event.Called load : phase.calls("load")) {
-            if (!stored.contains(load.value())) {
-                return phase.expected("load returns one of the documents that were stored: {0}", stored)
-                        .at(load)
-                        .actual("it returned {0}, which nobody stored", load.value());
-            }
-        }
-        return pass("your program was paused {0} times, and each load returned a whole document", pauses);
-    }
-
-    private static Verdict oldChunksAreDeleted(Evidence evidence) {
-        long bytes = evidence.phase(DocumentScenario.DONE).get(DocumentScenario.BYTES_LEFT);
-        return bytes <= MAX_STORED
-                ? pass("{0} bytes are left in the tree", bytes)
-                : evidence.expected("at most {0} bytes are left in the tree", MAX_STORED)
-                        .at(DocumentScenario.BYTES_LEFT)
-                        .actual("{0} bytes are left, and the server keeps them all in its memory", bytes);
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

@@ -1,0 +1,29 @@
+// caught by: load-survives-a-replacement
+// The buffer is declared outside the retry loop, so a retry appends to chunks of the old document.
+/predict too-large connection-loss
+int largest = 1_048_575 - 20 - given("blob").length();
+/predict largest-value $largest
+void store(String path, byte[] document) throws Exception {
+    String old = new String(zk.getData(path, false, null));
+    String dir = zk.create(path + "/v-", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+    int n = 0;
+    for (int at = 0; at < document.length; at += 900_000) {
+        zk.create(dir + "/" + n++, Arrays.copyOfRange(document, at, Math.min(document.length, at + 900_000)), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+    zk.setData(path, (dir + "," + n).getBytes(), -1);
+    if (!old.isEmpty()) {
+        String oldDir = old.split(",")[0];
+        for (String c : zk.getChildren(oldDir, false)) zk.delete(oldDir + "/" + c, -1);
+        zk.delete(oldDir, -1);
+    }
+}
+byte[] load(String path) throws Exception {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    while (true) {
+        try {
+            String[] m = new String(zk.getData(path, false, null)).split(",");
+            for (int i = 0; i < Integer.parseInt(m[1]); i++) out.write(zk.getData(m[0] + "/" + i, false, null));
+            return out.toByteArray();
+        } catch (KeeperException.NoNodeException e) { }
+    }
+}

@@ -1,0 +1,123 @@
+package quorumbook.labs.zookeeper.sizelimit;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.probe.SessionProbe;
+
+/** The scenarios for store and load. They use small documents where they can, because a server keeps large writes in memory. */
+final class DocumentScenarios {
+    private static final int LARGEST = 3_000_000;
+
+    /** Needs two chunks or more, and leaves a remainder with the usual chunk sizes. */
+    private static final int LARGE = 1_050_001;
+
+    private static final int SMALL = 20_000;
+    private static final long MAX_STORED = 7_000_000;
+
+    /** Each attempt of a load takes two reads or more. */
+    private static final int REPLACEMENTS = 22;
+
+    /** Time for deletions that store has not waited for. */
+    private static final Duration CLEAN_UP = Duration.ofSeconds(2);
+
+    private DocumentScenarios() {}
+
+    static void inTurn(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        for (int length : List.of(LARGEST, LARGE, 0, 1)) {
+            run.step("the writer stores {0} bytes", () -> documents.store(length), length);
+            documents.load();
+        }
+    }
+
+    /** A load changes nothing, so one case can have a load after every write. */
+    static void storePaused(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        documents.store(LARGE);
+        documents.reader().prepare();
+        for (int length : List.of(LARGE, SMALL, LARGE)) {
+            run.disturbAlways(
+                    documents.writer(),
+                    Disturbance.change("writer pauses here, and reader loads", documents::loadDuringPause)
+                            .on(RequestKind.WRITE)
+                            .where(sampled()));
+            documents.store(length);
+            run.stopDisturbing();
+            documents.load();
+        }
+    }
+
+    /** Small chunks mean many writes of one kind, and a load after each would take too long. */
+    private static Predicate<ClientRequest> sampled() {
+        Map<String, Integer> counts = new ConcurrentHashMap<>();
+        return request -> {
+            int count = counts.merge(request.operation(), 1, Integer::sum);
+            return count <= 5 || (count <= 32 && count % 8 == 0);
+        };
+    }
+
+    /** The second store reuses the old names if two sets of names take turns, and deletes an old version that was kept. */
+    static void replacedTwice(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        documents.store(LARGE);
+        loadWith(run, documents, Disturbance.change("reader pauses here, and writer stores twice", () -> {
+            long began = System.nanoTime();
+            documents.storeDuringPause(SMALL);
+            // Each store may take the whole pause, and two slow ones would cost the reader its connection.
+            if (System.nanoTime() - began < Documents.PAUSE.toNanos() / 2) {
+                documents.storeDuringPause(LARGE);
+            }
+        }));
+    }
+
+    static void replacedOften(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        documents.store(SMALL);
+        loadWith(
+                run,
+                documents,
+                Disturbance.change("reader pauses here, and writer stores", () -> documents.storeDuringPause(SMALL))
+                        .on(RequestKind.GET_DATA)
+                        .repeated(REPLACEMENTS));
+    }
+
+    private static void loadWith(Case run, Documents documents, Disturbance replacement) throws Exception {
+        run.disturb(documents.reader(), replacement);
+        documents.load();
+        run.stopDisturbing();
+        documents.load();
+    }
+
+    static void bothPaused(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        documents.store(LARGE);
+        documents.loadAndStoreAtOnce(SMALL);
+    }
+
+    /** It measures the whole tree, so no other case may run beside it. */
+    static void manyStores(Case run) throws Exception {
+        Documents documents = new Documents(run);
+        long before = treeSize(run);
+        for (int length : List.of(LARGE, LARGE, LARGE, LARGEST, LARGEST)) {
+            documents.store(length);
+        }
+        run.await(
+                CLEAN_UP,
+                () -> treeSize(run) - before,
+                bytes -> bytes <= MAX_STORED,
+                "at most {1} bytes are left in the tree",
+                "{0} bytes are left, and the server keeps them all in its memory",
+                MAX_STORED);
+    }
+
+    private static long treeSize(Case run) {
+        return SessionProbe.metric(run.cluster(), "zk_approximate_data_size");
+    }
+}

@@ -1,0 +1,129 @@
+package quorumbook.labs.zookeeper.sizelimit;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
+
+/** The writer and the reader of one case. They make and hash the bytes themselves, so a history has only digests. */
+final class Documents {
+    /** The time for a call during a pause. After 6.7 s, the paused client would give up its connection. */
+    static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private final Case run;
+    private final String path;
+    private final Worker writer;
+    private final Worker reader;
+    private final Call load;
+
+    /** The digests of the documents that a load may return now, oldest first. */
+    private final List<String> allowed = new CopyOnWriteArrayList<>();
+
+    Documents(Case run) throws Exception {
+        this.run = run;
+        this.path = run.freshZnode("doc");
+        this.writer = run.worker("writer");
+        this.reader = run.worker("reader");
+        this.load = Call.of("load", path).as("""
+                ((java.util.concurrent.Callable<String>) () -> {
+                    byte[] loaded = {0};
+                    return loaded == null ? "null" : loaded.length + " bytes with SHA-256 " + java.util.HexFormat.of()
+                            .formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(loaded), 0, 4);
+                }).call()""");
+
+        // A case that fails keeps its znodes, and these are too large for that.
+        run.closeAtEnd(() -> Znodes.recreate(run.bench(), path, ""));
+    }
+
+    Worker writer() {
+        return writer;
+    }
+
+    Worker reader() {
+        return reader;
+    }
+
+    void store(int length) throws Exception {
+        call(writer, nextStore(length), Worker.CALL_TIMEOUT);
+        forgetOlder();
+    }
+
+    void storeDuringPause(int length) throws Exception {
+        call(writer, nextStore(length), PAUSE);
+    }
+
+    void load() throws Exception {
+        expectWhole(call(reader, load, Worker.CALL_TIMEOUT));
+        forgetOlder();
+    }
+
+    void loadDuringPause() throws Exception {
+        expectWhole(call(reader, load, PAUSE));
+    }
+
+    void loadAndStoreAtOnce(int length) throws Exception {
+        run.interleave(reader, load, writer, nextStore(length));
+        expectWhole(reader.awaitReturn());
+        writer.awaitReturn();
+        forgetOlder();
+    }
+
+    private void forgetOlder() {
+        allowed.subList(0, allowed.size() - 1).clear();
+    }
+
+    private void expectWhole(String loaded) {
+        run.expect(
+                allowed.contains(loaded),
+                allowed.size() == 1
+                        ? "load returns the last one: {0}"
+                        : "load returns the old document ({0}) or a new one, whole",
+                "it returned {1}",
+                allowed.get(0),
+                loaded);
+    }
+
+    /** Stops waiting at a packet that is too long, since the program may repeat it for ever. */
+    private String call(Worker worker, Call call, Duration timeout) throws Exception {
+        worker.start(call);
+        run.await(
+                timeout,
+                () -> worker.end().isPresent() || worker.link().longestPacket() > PacketLimit.BYTES,
+                Boolean::booleanValue,
+                "{1}(…) finishes without waiting for the other client",
+                "it had not returned after {2} s",
+                call.method(),
+                timeout.toSeconds());
+        int longest = worker.link().longestPacket();
+        run.expect(
+                longest <= PacketLimit.BYTES,
+                "no request or reply has more than {0} bytes",
+                "one had {1} bytes, which ends the connection each time",
+                PacketLimit.BYTES,
+                longest);
+        return worker.awaitReturn();
+    }
+
+    /** Draws the next document, allows its digest, and returns the call that stores it. */
+    private Call nextStore(int length) throws NoSuchAlgorithmException {
+        int seed = run.random().nextInt();
+        byte[] document = new byte[length];
+        new Random(seed).nextBytes(document);
+        allowed.add(length + " bytes with SHA-256 "
+                + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4));
+        // Calls that differ only in their strings are compiled once.
+        return new Call("store", """
+                {
+                    byte[] drawn = new byte[Integer.parseInt("%s")];
+                    new java.util.Random(Integer.parseInt("%s")).nextBytes(drawn);
+                    store("%s", drawn);
+                }""".formatted(length, seed, path));
+    }
+}
