@@ -148,6 +148,10 @@ public final class Worker implements AutoCloseable {
         return reports.last(what);
     }
 
+    Optional<String> overlappedReport(String what) {
+        return reports.overlappedByLast(what);
+    }
+
     /** Starts the program and opens its {@code zk}, so that its first call begins without delay. */
     public Worker prepare() throws NotRunnableException, InterruptedException {
         if (program.isEmpty()) {

@@ -15,6 +15,7 @@ import quorumbook.labs.program.Report;
 final class WorkerReports {
     private final Trial trial;
     private final Map<String, String> last = new ConcurrentHashMap<>();
+    private final Map<String, String> overlapped = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
     private volatile Consumer<Report> listener = this::record;
     private volatile Predicate<Report> holdAt = report -> false;
@@ -69,6 +70,7 @@ final class WorkerReports {
     private void record(Report report) {
         if (count.incrementAndGet() <= Worker.MAX_REPORTS) {
             trial.record(at -> new Event.Reported(at, report.client(), report.what(), report.value()));
+            overlapped.compute(report.what(), (what, earlier) -> report.overlaps() > 0 ? last.get(what) : null);
             last.put(report.what(), report.value());
         } else {
             last.replace(report.what(), report.value());
@@ -77,6 +79,11 @@ final class WorkerReports {
 
     Optional<String> last(String what) {
         return Optional.ofNullable(last.get(what));
+    }
+
+    /** The value before the last one, if another thread's call of {@code report} had not returned when the last one began. */
+    Optional<String> overlappedByLast(String what) {
+        return Optional.ofNullable(overlapped.get(what));
     }
 
     boolean isEmpty() {

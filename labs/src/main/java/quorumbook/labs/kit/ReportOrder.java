@@ -1,0 +1,29 @@
+package quorumbook.labs.kit;
+
+/** Finds a program whose threads report an older and a newer state at the same time, so that either could come last. */
+public final class ReportOrder {
+    private ReportOrder() {}
+
+    /** A change inside a call of {@code report}, which returns only when another thread has had time to read and to report. */
+    public static Disturbance changeDuring(Case run, String what, String description, Trial.Action action) {
+        return Disturbance.change(description, () -> {
+                    action.run();
+                    run.bench().patience().quiet(Idle.MOMENT, () -> false);
+                    run.settle();
+                    run.bench().patience().quiet(Idle.MOMENT, () -> false);
+                })
+                .duringReport(what);
+    }
+
+    /** Fails the case if the last two reports differ, and their calls overlapped. */
+    public static void expectFixed(Case run, Worker worker, String what) {
+        String last = worker.lastReport(what).orElse("");
+        String other = worker.overlappedReport(what).orElse(last);
+        run.expect(
+                other.equals(last),
+                "an older report cannot come after a newer one",
+                "two threads reported {0} and {1} at once; let one thread at a time read and report",
+                other,
+                last);
+    }
+}
