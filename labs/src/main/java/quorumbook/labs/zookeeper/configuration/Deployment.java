@@ -1,0 +1,228 @@
+package quorumbook.labs.zookeeper.configuration;
+
+import static quorumbook.labs.kit.Disturbance.change;
+import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.lostReply;
+import static quorumbook.labs.kit.Disturbance.lostRequest;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.ReportOrder;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+
+/** The scenarios for publishers and followers. The learner chooses the data's layout, so only their program reads and writes it. */
+final class Deployment {
+    private static final String CONFIG = "config";
+    private static final int LOSSES = 6;
+
+    private final Case run;
+    private final String path;
+    private final Worker publisher;
+    private final Worker follower;
+    private final int firstPort;
+
+    /** The settings of each revision, as text. */
+    private final List<String> published = new CopyOnWriteArrayList<>();
+
+    Deployment(Case run) throws Exception {
+        this.run = run;
+        this.path = run.freshZnode("config");
+        this.publisher = run.worker("publisher");
+        this.follower = run.worker("follower");
+        this.firstPort = 5000 + 10 * run.random().nextInt(400);
+    }
+
+    void twoFollowers() throws Exception {
+        publish();
+        List<Worker> followers = List.of(follow(follower), follow(run.worker("follower 2")));
+        for (int revision = 1; revision <= 4; revision++) {
+            if (revision > 1) {
+                publish();
+            }
+            for (Worker each : followers) {
+                run.converge(each, CONFIG, this::current);
+            }
+        }
+    }
+
+    void publicationBetweenReads() throws Exception {
+        run.disturb(
+                follower,
+                change("the next revision is published", this::publish).repeated(2),
+                ReportOrder.changeDuring(
+                        run, CONFIG, "before report returns, the next revision is published", this::publish));
+        run.charge(Configuration.REACHES_ALL, this::followRevisions);
+    }
+
+    void readsBetweenWrites() throws Exception {
+        start();
+        run.disturb(
+                publisher,
+                change("the publisher pauses here", () -> Idle.await(follower.link()))
+                        .on(RequestKind.WRITE));
+        run.charge(Configuration.REACHES_ALL, () -> {
+            then(this::publish);
+            then(this::publish);
+        });
+    }
+
+    /** Equal settings neither make an old revision acceptable, nor a new one unnecessary. */
+    void wrongRevisions() throws Exception {
+        Worker other = run.worker("publisher 2");
+        expectRefusal(other, 2, settings(0));
+        start();
+        then(this::publish);
+        for (int revision : List.of(1, 2, 4)) {
+            expectRefusal(other, revision, settings(0));
+        }
+        expectRefusal(other, 2, settings(2));
+        then(() -> publish(other, settings(2)));
+        expectRefusal(publisher, 3, settings(0));
+        then(this::publish);
+    }
+
+    void race() throws Exception {
+        Worker other = run.worker("publisher 2");
+        start();
+        run.interleave(publisher, publication(2, settings(2)), other, publication(2, settings(3)));
+        List<String> results = List.of(publisher.awaitReturn(), other.awaitReturn());
+        run.expect(
+                Collections.frequency(results, "true") == 1, "exactly one of them gets true", "they got {0}", results);
+        then(() -> published.add(settings(2 + results.indexOf("true")).toString()));
+    }
+
+    /** The call may throw. If it returns, its result must be the truth. */
+    void lostWrite() throws Exception {
+        publish();
+        run.disturb(publisher, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
+        Event.Called call = publisher.tryCall(publication(2, settings(2)));
+        run.stopDisturbing();
+        if (call.end() == Event.CallEnd.RETURNED) {
+            String expected = settings(call.value().equals("true") ? 2 : 1).toString();
+            follow(follower.prepare());
+            run.await(
+                    Worker.REACTION_TIMEOUT,
+                    this::lastReport,
+                    expected::equals,
+                    "publish throws, or returns whether it has replaced the settings",
+                    "it returned {1} for {2}, but a new follower reports {0}",
+                    call.value(),
+                    settings(2).toString());
+        }
+    }
+
+    void disconnectionWhileIdle() throws Exception {
+        start();
+        then(() -> follower.cutOff(this::publish));
+        then(() -> follower.cutOff(this::publish));
+        then(this::publish);
+    }
+
+    void lostReads() throws Exception {
+        run.disturb(
+                follower,
+                lostRequest().on(RequestKind.READ).repeated(LOSSES),
+                disconnection("this reply is lost, and the next revision is published", this::publish)
+                        .on(RequestKind.READ));
+        followRevisions();
+    }
+
+    void nothingChanges() throws Exception {
+        start();
+        then(this::publish);
+        Polling.expectNone(run, follower);
+        run.charge(Configuration.REACHES_ALL, () -> then(this::publish));
+    }
+
+    private void followRevisions() throws Exception {
+        start();
+        then(this::publish);
+        then(run::stopDisturbing);
+        then(this::publish);
+    }
+
+    private void start() throws Exception {
+        publish();
+        then(() -> follow(follower.prepare()));
+        run.charge(Configuration.NO_POLLING, () -> Polling.expectWatch(run, follower));
+    }
+
+    private Worker follow(Worker worker) throws Exception {
+        return worker.start(Call.of("followConfig", path));
+    }
+
+    private void then(Trial.Action action) throws Exception {
+        action.run();
+        run.converge(follower, "the last report", this::current, this::lastReport);
+        for (Event.Reported report : run.evidence().reports(CONFIG)) {
+            run.charge(
+                    Configuration.ONLY_PUBLISHED,
+                    () -> run.expect(
+                            published.contains(report.value()),
+                            "each report is one whole revision, as it was published",
+                            "the follower reported {0}, which nobody published",
+                            report.value()));
+        }
+    }
+
+    /** A disturbance may publish before the scenario's own call has returned. */
+    private synchronized void publish() throws Exception {
+        publish(publisher, settings(published.size() + 1));
+    }
+
+    private void publish(Worker worker, Map<String, String> settings) throws Exception {
+        published.add(settings.toString());
+        int revision = published.size();
+        String result = worker.call(publication(revision, settings));
+        run.expect(
+                result.equals("true"),
+                "publish accepts revision {0} after revision {1}",
+                "it returned {2}",
+                revision,
+                revision - 1,
+                result);
+    }
+
+    private void expectRefusal(Worker worker, int revision, Map<String, String> settings) throws Exception {
+        String result = worker.call(publication(revision, settings));
+        run.expect(
+                result.equals("false"),
+                "publish refuses revision {0} while the current revision is {1}",
+                "it returned {2}",
+                revision,
+                published.size(),
+                result);
+    }
+
+    private Call publication(int revision, Map<String, String> settings) {
+        return Call.of("publish", path, revision, settings);
+    }
+
+    private String lastReport() {
+        return follower.lastReport(CONFIG).orElse("nothing");
+    }
+
+    private String current() {
+        return published.get(published.size() - 1);
+    }
+
+    /** Every value differs between revisions, so any mix shows. Every third revision drops a key. */
+    private Map<String, String> settings(int revision) {
+        Map<String, String> settings =
+                new TreeMap<>(Map.of("host", "db" + revision, "port", Integer.toString(firstPort + revision)));
+        if (revision % 3 != 0) {
+            settings.put("user", "app" + revision);
+        }
+        return settings;
+    }
+}
