@@ -1,5 +1,4 @@
 // caught by: no-write-is-missed-between-requests
-// needs fault: ReplyHeld
 // What changes between the two requests is seen by neither.
 void follow(String path) throws Exception {
     BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();

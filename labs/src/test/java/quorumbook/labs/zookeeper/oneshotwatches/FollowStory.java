@@ -29,10 +29,10 @@ final class FollowStory {
     static FollowStory whole(Given given) {
         FollowStory story = new FollowStory(given).changed().reported().looked("watches-after-start", 1);
         story.changed().reported().looked("watches-after-burst", 1);
-        for (int gap = 0; gap < FollowScenario.GAPS; gap++) {
+        for (int gap = 0; gap < Revision1.GAPS; gap++) {
             story.changed().reported().changed().reported().looked("watches-after-gap", 1);
         }
-        for (int burst = 1; burst < FollowScenario.BURSTS; burst++) {
+        for (int burst = 1; burst < Revision1.BURSTS; burst++) {
             story.changed().changed().reported().looked("watches-after-burst", 1);
         }
         return story;

@@ -12,7 +12,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Judging;
 
-class OneShotWatchesTest {
+class Revision1Test {
     private final OneShotWatches lab = new OneShotWatches();
     private final Given given = lab.given(1);
 
@@ -20,7 +20,7 @@ class OneShotWatchesTest {
     void acceptsAProgramThatFollowsToTheEnd() {
         History history = FollowStory.whole(given).counted(120, 110, 100, 0).history();
 
-        assertThat(lab.checks())
+        assertThat(lab.checksFor(history))
                 .allSatisfy(check ->
                         assertThat(check.judge().apply(history)).as(check.id()).isInstanceOf(Verdict.Pass.class));
     }
@@ -29,7 +29,7 @@ class OneShotWatchesTest {
     void cannotTellWithoutATrial() {
         History nothing = new History(given, List.of());
 
-        assertThat(lab.checks())
+        assertThat(lab.checksFor(nothing))
                 .allSatisfy(check ->
                         assertThat(check.judge().apply(nothing)).as(check.id()).isInstanceOf(Verdict.Unknown.class));
     }
@@ -38,7 +38,7 @@ class OneShotWatchesTest {
     void passesNothingOfATrialThatBrokeOff() {
         History history = new FollowStory(given).changed().history();
 
-        assertThat(lab.checks())
+        assertThat(lab.checksFor(history))
                 .allSatisfy(check ->
                         assertThat(check.judge().apply(history)).as(check.id()).isInstanceOf(Verdict.Unknown.class));
     }
@@ -120,7 +120,7 @@ class OneShotWatchesTest {
         assertThat(judged("newest-value-is-reported", burst)).isInstanceOf(Verdict.Unknown.class);
         assertThat(judged("one-watch-is-set", unwatched)).isInstanceOf(Verdict.Unknown.class);
         assertThat(List.of(first, gap, burst, unwatched))
-                .allSatisfy(history -> assertThat(lab.checks())
+                .allSatisfy(history -> assertThat(lab.checksFor(history))
                         .noneMatch(check -> check.judge().apply(history) instanceof Verdict.Fail));
     }
 
@@ -165,7 +165,7 @@ class OneShotWatchesTest {
     @Test
     void cannotTellWhenNoWriteFellBetweenRequests() {
         FollowStory story = begun();
-        for (int burst = 0; burst < FollowScenario.BURSTS; burst++) {
+        for (int burst = 0; burst < Revision1.BURSTS; burst++) {
             story.changed().reported().looked("watches-after-burst", 1);
         }
         History history = story.counted(100, 100, 100, 0).history();

@@ -4,15 +4,10 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.skipped;
 import static quorumbook.labs.kit.Verdicts.unknown;
-import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.AFTER_BURST;
-import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.AFTER_GAP;
-import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.AFTER_START;
-import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.MISSED_AT_FIRST;
-import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.READS;
-import static quorumbook.labs.zookeeper.oneshotwatches.FollowScenario.REQUESTS;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.Verdict;
@@ -21,13 +16,29 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 
-/** The last trial, and the checks on it. Reports after the final silence do not count. */
-record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+record Revision1(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
+    static final int GAPS = 5;
+    static final int BURSTS = 45;
+
+    // Each of these three is the number of watches on the znode once the program has had time to react.
+    private static final Note<Long> AFTER_START = Note.number("watches-after-start");
+    private static final Note<Long> AFTER_BURST = Note.number("watches-after-burst");
+    private static final Note<Long> AFTER_GAP = Note.number("watches-after-gap");
+    private static final Note<Long> REQUESTS = Note.number("requests");
+    private static final Note<Long> READS = Note.number("reads");
+    private static final Note<Long> MISSED_AT_FIRST = Note.number("missed-behind-the-first-read");
+
+    private static final Note<String> REPORTED = Note.text("value-reported");
+
+    /** The name of a report that is not "value". */
+    private static final Note<String> OTHER_REPORT = Note.text("otherwise-reported");
 
     /** The state once the program had had time to react to that change; change 0 is the first value. */
     record Sample(Event.Noted event, int change, String written, Optional<String> reported) {
@@ -40,7 +51,24 @@ record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports
         }
     }
 
-    static FollowRun of(Evidence evidence) {
+    static Map<String, Judge> judges() {
+        return Map.of(
+                "first-value-is-reported",
+                e -> of(e).firstValueIsReported(),
+                "one-watch-is-set",
+                e -> of(e).oneWatchIsSet(),
+                "no-write-is-missed-between-requests",
+                e -> of(e).noWriteIsMissed(),
+                "newest-value-is-reported",
+                e -> of(e).newestValueIsReported(),
+                "values-were-read",
+                e -> of(e).valuesWereRead(),
+                "asks-only-when-told",
+                e -> of(e).doesNotPoll());
+    }
+
+    /** Reports after the final silence do not count. */
+    private static Revision1 of(Evidence evidence) {
         Evidence trial = evidence.lastTrial();
         List<String> written = new ArrayList<>();
         List<Event.Noted> reports = new ArrayList<>();
@@ -49,7 +77,7 @@ record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports
         for (Event event : trial.before(Polling.REQUESTS).history().events()) {
             if (event instanceof Event.Invoked write) {
                 write.request().value().ifPresent(written::add);
-            } else if (ValueLog.REPORTED.matches(event)) {
+            } else if (REPORTED.matches(event)) {
                 reports.add((Event.Noted) event);
             } else if (Stream.of(AFTER_START, AFTER_BURST, AFTER_GAP).anyMatch(note -> note.matches(event))) {
                 changes += AFTER_START.matches(event) ? 0 : 1;
@@ -60,7 +88,7 @@ record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports
                         last(reports).map(Event.Noted::value)));
             }
         }
-        return new FollowRun(trial, written, reports, samples);
+        return new Revision1(trial, written, reports, samples);
     }
 
     private static <T> Optional<T> last(List<T> items) {
@@ -76,7 +104,7 @@ record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports
         Failure failure = failure(first, "report(\"value\", \"{0}\") for a znode with that value", first.written());
         return first.reported()
                 .map(value -> failure.actual("you reported {0}", Typos.visible(value)))
-                .or(() -> trial.find(ValueLog.OTHER_REPORT)
+                .or(() -> trial.find(OTHER_REPORT)
                         .map(what -> failure.actual("you reported \"{0}\" and no \"value\"", what)))
                 .orElseGet(() -> failure.actual("nothing was reported"));
     }
@@ -104,14 +132,11 @@ record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports
                     .at(MISSED_AT_FIRST)
                     .actual("it was not reported within 10 s");
         }
-        return allNewest(
-                AFTER_GAP,
-                FollowScenario.GAPS,
-                "a report of {0}, which was written between your read and your next request");
+        return allNewest(AFTER_GAP, GAPS, "a report of {0}, which was written between your read and your next request");
     }
 
     Verdict newestValueIsReported() {
-        return allNewest(AFTER_BURST, FollowScenario.BURSTS, "a report of {0}, the last value written");
+        return allNewest(AFTER_BURST, BURSTS, "a report of {0}, the last value written");
     }
 
     private Verdict allNewest(Note<Long> when, int needed, String expected) {
@@ -166,7 +191,7 @@ record FollowRun(Evidence trial, List<String> written, List<Event.Noted> reports
     }
 
     private boolean asksTooMuch() {
-        return trial.find(REQUESTS).orElse(0L) > FollowScenario.maxRequests(written.size());
+        return trial.find(REQUESTS).orElse(0L) > 4L * written.size() + 10;
     }
 
     private boolean reportsMoreThanItReads() {

@@ -1,0 +1,182 @@
+package quorumbook.labs.zookeeper.oneshotwatches;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static quorumbook.labs.kit.Disturbance.change;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.ReportOrder;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.probe.SessionProbe;
+
+/** The scenarios for the learner's {@code follow}. Every rule of the task is checked after each change. */
+final class Follower {
+    private static final String VALUE = "value";
+    private static final int BURSTS = 45;
+
+    /** Enough to use up the ten extra requests, with one request too many for each change. */
+    private static final int SINGLE_WRITES = 16;
+
+    private final Case run;
+    private final List<String> written = new CopyOnWriteArrayList<>();
+    private final String path;
+    private final Worker worker;
+
+    Follower(Case run) throws Exception {
+        this.run = run;
+        this.path = run.freshZnode("price", nextValue());
+        this.worker = run.worker("follower");
+    }
+
+    void firstValue() throws Exception {
+        worker.start(Call.of("follow", path)).awaitReport(VALUE, newest());
+    }
+
+    void singleWrites() throws Exception {
+        run.charge(OneShotWatches.NEWEST, this::follow);
+    }
+
+    void writesBetweenRequests() throws Exception {
+        run.disturb(
+                worker, change("another client sets a new value", this::write).repeated(5));
+        follow();
+    }
+
+    void writesDuringReports() throws Exception {
+        run.disturb(
+                worker,
+                ReportOrder.changeDuring(
+                        run, VALUE, "before report returns, another client sets a new value", this::write));
+        start();
+        expectOrderedReports();
+        then(() -> burst(1));
+        expectOrderedReports();
+    }
+
+    void nothingChanges() throws Exception {
+        singleWrites();
+        Polling.expectNone(run, worker);
+        run.charge(OneShotWatches.NEWEST, () -> then(() -> burst(1)));
+    }
+
+    void bursts() throws Exception {
+        start();
+        for (int burst = 0; burst < BURSTS; burst++) {
+            burst(burst < SINGLE_WRITES ? 1 : 1 + run.random().nextInt(5));
+            worker.awaitThat("the last value reported", newest(), this::newestReport);
+            expectTheRules();
+        }
+        then(run::settle);
+    }
+
+    private void follow() throws Exception {
+        start();
+        then(() -> burst(1));
+        then(() -> burst(1));
+        then(run::stopDisturbing);
+    }
+
+    private void start() throws Exception {
+        then(() -> worker.prepare().start(Call.of("follow", path)));
+    }
+
+    private void then(Trial.Action action) throws Exception {
+        action.run();
+        run.converge(worker, "the last value reported", this::newest, this::newestReport);
+        expectTheRules();
+    }
+
+    /** If another value came after the newest one, {@link #expectOnlyValuesRead} names that mistake better than a timeout would. */
+    private String newestReport() {
+        String newest = newest();
+        return reports().contains(newest) ? newest : worker.lastReport(VALUE).orElse("no such report");
+    }
+
+    private void expectTheRules() throws Exception {
+        run.charge(OneShotWatches.NO_POLLING, this::expectFewRequests);
+        run.charge(OneShotWatches.VALUES_WERE_READ, this::expectOnlyValuesRead);
+        run.charge(
+                OneShotWatches.ONE_WATCH,
+                () -> run.await(
+                        Worker.REACTION_TIMEOUT,
+                        () -> SessionProbe.watches(run.cluster()).on(path),
+                        watches -> watches == 1,
+                        "one watch is on the znode after you have reported its newest value",
+                        "there are {0} watches"));
+    }
+
+    private void expectFewRequests() throws Exception {
+        Polling.expectWatch(run, worker);
+        run.expect(
+                run.requests(worker).size() <= 4 * written.size() + 10,
+                "you send at most 4 requests for each change, and 10 more",
+                "your program sent more than that");
+    }
+
+    private void expectOnlyValuesRead() {
+        List<String> reports = reports();
+        int position = 0;
+        for (String value : reports) {
+            int found = written.indexOf(value);
+            run.expect(
+                    found >= 0, "you report only values of the znode", "{0} was never written", Typos.visible(value));
+            run.expect(
+                    found >= position,
+                    "you report values in the order of the writes",
+                    "{0} was reported after {1}, which is newer",
+                    value,
+                    written.get(position));
+            position = found;
+        }
+        long reads = worker.link().requests(RequestKind.GET_DATA);
+        run.expect(
+                reports.size() <= reads,
+                "you call report at most once for each read",
+                "reports: {0}; reads: {1}",
+                reports.size(),
+                reads);
+    }
+
+    private void expectOrderedReports() throws Exception {
+        run.charge(OneShotWatches.VALUES_WERE_READ, () -> ReportOrder.expectFixed(run, worker, VALUE));
+    }
+
+    private List<String> reports() {
+        return run.evidence().reports(VALUE).stream().map(Event.Reported::value).toList();
+    }
+
+    private synchronized void burst(int writes) throws Exception {
+        for (int write = 0; write < writes; write++) {
+            String value = nextValue();
+            run.step("another client sets the value {0}", () -> set(value), value);
+        }
+    }
+
+    private synchronized void write() throws Exception {
+        set(nextValue());
+    }
+
+    private void set(String value) throws Exception {
+        run.bench().zooKeeper().setData(path, value.getBytes(UTF_8), -1);
+    }
+
+    private String nextValue() {
+        String value;
+        do {
+            value = (100 + run.random().nextInt(900)) + "." + (10 + run.random().nextInt(90));
+        } while (written.contains(value));
+        written.add(value);
+        return value;
+    }
+
+    private String newest() {
+        return written.get(written.size() - 1);
+    }
+}
