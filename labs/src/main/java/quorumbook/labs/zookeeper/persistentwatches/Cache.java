@@ -1,0 +1,188 @@
+package quorumbook.labs.zookeeper.persistentwatches;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static quorumbook.labs.kit.Disturbance.change;
+import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.lostRequest;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Model;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.ReportOrder;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+
+/** The scenarios for the learner's cache. After each change its last report must match the tree. */
+final class Cache {
+    private static final String CACHE = "cache";
+    private static final int CHANGES_AFTER_THE_STOP = 6;
+
+    private final Case run;
+    private final Model site;
+    private final Worker worker;
+
+    Cache(Case run) throws Exception {
+        this.run = run;
+        this.site = new Model(run, run.freshZnode("site"));
+        this.worker = run.worker("cache");
+    }
+
+    /** The path eu/rack10 begins with eu/rack1, and is not below it. */
+    void changesAtEveryDepth() throws Exception {
+        start();
+        then(() -> site.putAll("eu/rack10"));
+        run.charge(PersistentWatches.NO_POLLING, () -> Polling.expectWatch(run, worker));
+        for (String name : List.of("eu/rack10/db", "eu/rack10/db/disk", "eu/rack10/db/disk", "eu")) {
+            then(() -> site.putAll(name));
+        }
+        then(() -> site.remove("eu/rack10/db/disk"));
+        then(() -> site.remove("eu/rack1"));
+    }
+
+    void emptyAtTheStart() throws Exception {
+        then(() -> worker.call(Call.of("startCache", site.root())));
+        run.step(
+                "another client sets the value of the root",
+                () -> run.bench().zooKeeper().setData(site.root(), "on".getBytes(UTF_8), -1));
+        then(() -> site.putAll("us", "us/rack1", "us"));
+        then(site::clear);
+        then(() -> site.putAll("us"));
+    }
+
+    void changesBetweenReads() throws Exception {
+        start();
+        run.disturb(worker, deletion().beforeRequest(), update(), updateDuringReport());
+        then(() -> site.putAll("eu/rack1"));
+        then(run::stopDisturbing);
+        ReportOrder.expectFixed(run, worker, CACHE);
+        then(() -> site.putAll("us"));
+    }
+
+    void oneWatch() throws Exception {
+        start();
+        expectOneWatch();
+        then(() -> site.putAll("eu/rack1", "us"));
+        expectOneWatch();
+    }
+
+    void disconnectionWhileIdle() throws Exception {
+        start();
+        then(() -> worker.cutOff(() -> site.putAll("eu/rack1", "us", "us/rack2")));
+        then(() -> worker.cutOff(() -> site.remove("eu/rack1")));
+        then(() -> site.putAll("us/rack2"));
+        expectOneWatch();
+    }
+
+    /** The task says that the watcher's reads can fail, and does not say so of {@code startCache}. */
+    void lostReads() throws Exception {
+        start();
+        run.disturb(
+                worker,
+                lostRequest().on(RequestKind.READ).repeated(3),
+                disconnection("this reply is lost, and znodes change before the client reconnects", () -> {
+                            site.remove("eu/rack1");
+                            site.putAll("eu", "us");
+                        })
+                        .on(RequestKind.READ));
+        then(() -> site.putAll("eu/rack2"));
+        then(run::stopDisturbing);
+        then(() -> site.putAll("eu/rack2"));
+    }
+
+    void nothingChanges() throws Exception {
+        start();
+        then(() -> site.putAll("us"));
+        Polling.expectNone(run, worker);
+        run.charge(PersistentWatches.FOLLOWS, () -> then(() -> site.putAll("eu")));
+    }
+
+    /** A reconnection may add a second watcher before the stop, or a new one after it. */
+    void stop() throws Exception {
+        start();
+        then(() -> worker.cutOff(() -> site.putAll("us")));
+        Idle.await(worker.link());
+        worker.call(Call.of("stopCache", site.root()));
+        expectNoReaction();
+        run.step(
+                "the connection is lost for a moment", () -> run.during(new Fault.ClientsCut(worker.link()), () -> {}));
+        expectNoReaction();
+    }
+
+    void changesWhileLoading() throws Exception {
+        run.disturb(worker, update(), deletion(), change("another client creates us", () -> site.putAll("us")));
+        start();
+        then(run::stopDisturbing);
+        then(() -> site.putAll("eu"));
+    }
+
+    void changeDuringFirstReport() throws Exception {
+        run.disturb(worker, updateDuringReport());
+        start();
+        then(run::stopDisturbing);
+        ReportOrder.expectFixed(run, worker, CACHE);
+    }
+
+    private Disturbance update() {
+        return change("another client writes eu and eu/rack1", () -> site.putAll("eu", "eu/rack1"));
+    }
+
+    private Disturbance deletion() {
+        return change("another client deletes eu/rack1", () -> site.remove("eu/rack1"));
+    }
+
+    private Disturbance updateDuringReport() {
+        return ReportOrder.changeDuring(
+                run, CACHE, "before report returns, another client sets eu", () -> site.putAll("eu"));
+    }
+
+    private void expectOneWatch() throws Exception {
+        List<String> watched = worker.watches().stream()
+                .filter(path -> path.startsWith(site.root()))
+                .toList();
+        run.charge(
+                PersistentWatches.ONE_WATCH,
+                () -> run.expect(
+                        watched.equals(List.of(site.root())),
+                        "the cache watches {0} and nothing below it",
+                        "it watches {1}",
+                        site.root(),
+                        watched));
+    }
+
+    /** The removal of the watch is an event too, and may cause a last load. Only a cache that reacts each time is at fault. */
+    private void expectNoReaction() throws Exception {
+        boolean reacted = true;
+        for (int change = 0; change < CHANGES_AFTER_THE_STOP && reacted; change++) {
+            Idle.await(worker.link());
+            long before = worker.link().requests(RequestKind.READ);
+            Callable<Boolean> hasRead = () -> worker.link().requests(RequestKind.READ) != before;
+            site.putAll("us");
+            Optional<String> doubt =
+                    run.bench().patience().quiet(Polling.SILENCE, hasRead).doubt();
+            reacted = hasRead.call();
+            if (!reacted && doubt.isPresent()) {
+                throw new ClusterException(doubt.get());
+            }
+        }
+        run.expect(!reacted, "a change causes no read", "the cache read again, so its watcher is still registered");
+    }
+
+    private void start() throws Exception {
+        site.putAll("eu", "eu/rack1");
+        then(() -> worker.call(Call.of("startCache", site.root())));
+    }
+
+    private void then(Trial.Action action) throws Exception {
+        action.run();
+        run.converge(worker, CACHE, site::contents);
+    }
+}

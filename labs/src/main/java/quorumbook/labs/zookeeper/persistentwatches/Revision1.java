@@ -1,0 +1,53 @@
+package quorumbook.labs.zookeeper.persistentwatches;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Polling;
+
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+final class Revision1 {
+    /** The paths in the subtree that the cache's sessions watch. */
+    private static final Note<List<String>> WATCHED = Note.words("watched paths", " ");
+
+    private static final Note<Boolean> REACTED = Note.flag("the stopped cache reacted");
+
+    private Revision1() {}
+
+    static Map<String, Judge> judges() {
+        return Map.of(
+                "one-watch-is-enough",
+                Revision1::watchesTheRoot,
+                "cache-does-not-poll",
+                evidence -> Polling.isAbsent(evidence.phase("nothing changes")),
+                "stopped-cache-is-silent",
+                Revision1::isSilent);
+    }
+
+    private static Verdict watchesTheRoot(Evidence evidence) {
+        Evidence phase = evidence.phase("znodes change at every depth");
+        List<String> watched = phase.get(WATCHED);
+        return watched.equals(List.of(phase.tree().root()))
+                ? pass("the server has one watch for the cache, on {0}", watched)
+                : phase.expected(
+                                "the cache watches {0} and nothing below it",
+                                phase.tree().root())
+                        .at(WATCHED)
+                        .actual("it watches {0}", watched);
+    }
+
+    private static Verdict isSilent(Evidence evidence) {
+        Evidence phase = evidence.phase("the cache is stopped");
+        return phase.get(REACTED)
+                ? phase.expected("after stopCache, a change causes no read")
+                        .at(Event.Called.class)
+                        .actual("the cache read again, so its watcher is still registered")
+                : phase.unlessStarved(REACTED, pass("a change after stopCache caused no read"));
+    }
+}
