@@ -1,0 +1,186 @@
+package quorumbook.labs.zookeeper.membership;
+
+import static quorumbook.labs.kit.Disturbance.change;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.ReportOrder;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+
+/** The scenarios for two members and an observer. After each change the observer's last report must match the group. */
+final class Group {
+    private static final String MEMBERS = "members";
+
+    private final Case run;
+    private final String path;
+    private final Map<String, String> expected = new ConcurrentSkipListMap<>();
+    private final Worker observer;
+    private final Member first;
+    private final Member second;
+
+    Group(Case run) throws Exception {
+        this.run = run;
+        this.path = run.freshZnode("group");
+        this.observer = run.worker("observer");
+        int number = 10 + run.random().nextInt(89);
+        this.first = new Member(run, path, "web" + number, expected);
+        this.second = new Member(run, path, "db" + (number + 1), expected);
+    }
+
+    void joins() throws Exception {
+        second.prepare();
+        run.disturb(observer, change("{0} joins", second::join, second.name()));
+        then(this::observe);
+        then(first::join);
+        then(run::stopDisturbing);
+        then(second::join);
+    }
+
+    void statusChanges() throws Exception {
+        run.disturb(
+                observer,
+                change("{0} changes its status", first::changeStatus, first.name()),
+                ReportOrder.changeDuring(
+                        run, MEMBERS, "before report returns, a member changes its status", first::changeStatus));
+        start(first);
+        then(first::changeStatus);
+        then(second::join);
+        then(run::stopDisturbing);
+        then(second::changeStatus);
+        then(first::changeStatus);
+    }
+
+    void oldMemberLeaves() throws Exception {
+        run.disturb(observer, leaving());
+        start(first, second);
+        then(second::changeStatus);
+        expectEveryoneToLeave();
+    }
+
+    void newMemberLeaves() throws Exception {
+        start(second);
+        // A late read of the observer must not let the member leave before it has joined.
+        run.disturb(observer, leaving().where(request -> expected.containsKey(first.name())));
+        then(first::join);
+        then(first::changeStatus);
+        expectEveryoneToLeave();
+    }
+
+    void crash() throws Exception {
+        start(first, second);
+        then(first::changeStatus);
+        then(first::crash);
+        then(second::changeStatus);
+        then(second::crash);
+    }
+
+    /** Several, since a new session needs the same handling as the first. */
+    void expiries() throws Exception {
+        start(first);
+        then(first::changeStatus);
+        for (int session = 0; session < 2; session++) {
+            then(() -> first.expire(() -> observer.awaitReport(MEMBERS, expected)));
+            then(first::changeStatus);
+        }
+        run.charge(Membership.LEAVING_IS_SEEN, () -> then(first::leave));
+    }
+
+    /** The observer gets time to read the new znode before the member can correct it. */
+    void slowRejoin() throws Exception {
+        start(first);
+        String outdated = expected.toString();
+        then(first::changeStatus);
+        int before = reports().size();
+        run.disturb(
+                first.worker(),
+                change("{0} pauses here", () -> Idle.await(observer.link()), first.name())
+                        .on(RequestKind.CREATE));
+        then(() -> first.expire(() -> observer.awaitReport(MEMBERS, expected)));
+        run.expect(
+                reports().lastIndexOf(outdated) < before,
+                "it joins again with its last status, as {0}",
+                "the observer saw {1} first",
+                expected.toString(),
+                outdated);
+    }
+
+    void shortDisconnection() throws Exception {
+        start(first);
+        then(first::disconnectBriefly);
+        then(first::changeStatus);
+        then(first::leave);
+    }
+
+    void expiryAfterLeaving() throws Exception {
+        start(first);
+        run.charge(Membership.LEAVING_IS_SEEN, () -> {
+            then(first::leave);
+            then(first::expireBriefly);
+        });
+    }
+
+    /** The observer may find the same names as before, but the znode is new and has no watch. */
+    void expiryBetweenReads() throws Exception {
+        start(first, second);
+        run.disturb(observer, change("the session of {0} expires", first::expireBriefly, first.name()));
+        then(second::changeStatus);
+        run.stopDisturbing();
+        Idle.await(observer.link());
+        converge();
+        then(first::changeStatus);
+    }
+
+    void nothingChanges() throws Exception {
+        start(first);
+        then(first::changeStatus);
+        Polling.expectNone(run, observer);
+        run.charge(Membership.STATUS_IS_SEEN, () -> then(first::changeStatus));
+    }
+
+    private Disturbance leaving() {
+        return change("{0} leaves", first::leave, first.name()).beforeRequest();
+    }
+
+    private void expectEveryoneToLeave() throws Exception {
+        then(run::stopDisturbing);
+        then(first::leave);
+        then(second::changeStatus);
+        then(second::leave);
+    }
+
+    private void start(Member... members) throws Exception {
+        for (Member member : members) {
+            member.join();
+        }
+        then(this::observe);
+        run.charge(Membership.NO_POLLING, () -> Polling.expectWatch(run, observer));
+    }
+
+    private List<String> reports() {
+        return run.evidence().reports(MEMBERS).stream()
+                .map(Event.Reported::value)
+                .toList();
+    }
+
+    private void observe() throws Exception {
+        observer.start(Call.of("watchGroup", path));
+    }
+
+    private void then(Trial.Action action) throws Exception {
+        action.run();
+        converge();
+    }
+
+    private void converge() throws Exception {
+        run.converge(observer, MEMBERS, () -> expected);
+    }
+}
