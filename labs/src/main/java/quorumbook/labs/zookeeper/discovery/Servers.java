@@ -1,0 +1,54 @@
+package quorumbook.labs.zookeeper.discovery;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.zookeeper.CreateMode;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Znodes;
+
+/** The servers of one case, which the lab's own client plays. Each has a number, which is the last part of its IP address. */
+final class Servers {
+    private final Case run;
+    private final String path;
+    private final int subnet;
+    private final Map<String, String> znodesByAddress = new ConcurrentSkipListMap<>();
+
+    Servers(Case run) throws Exception {
+        this.run = run;
+        this.path = run.freshZnode("servers");
+        this.subnet = run.random().nextInt(250);
+    }
+
+    String path() {
+        return path;
+    }
+
+    /** The sorted addresses, as a view that follows later changes. */
+    Set<String> online() {
+        return znodesByAddress.keySet();
+    }
+
+    String address(int server) {
+        return "10.0.%d.%d:8080".formatted(subnet, server);
+    }
+
+    synchronized void start(int server) throws Exception {
+        znodesByAddress.put(
+                address(server),
+                Znodes.create(run.bench(), path + "/server-", address(server), CreateMode.EPHEMERAL_SEQUENTIAL));
+    }
+
+    /** Does nothing if that server is offline. */
+    synchronized void stop(int server) throws Exception {
+        String znode = znodesByAddress.remove(address(server));
+        if (znode != null) {
+            Znodes.delete(run.bench(), znode);
+        }
+    }
+
+    synchronized void replace(int old, int next) throws Exception {
+        stop(old);
+        start(next);
+    }
+}
