@@ -103,7 +103,7 @@ public final class Case extends Trial {
         injector.open(worker.name(), List.of(disturbances));
     }
 
-    /** Like {@link #disturb}, but it happens wherever it applies, in this one case. For an action that only reads. */
+    /** Like {@link #disturb}, but it happens wherever it applies, in this one case. For an action that only reads, or an outage. */
     public void disturbAlways(Worker worker, Disturbance disturbance) {
         injector.open(worker.name(), List.of(disturbance), true);
     }

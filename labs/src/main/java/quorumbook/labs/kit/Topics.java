@@ -57,7 +57,8 @@ public final class Topics {
         try {
             List<Future<RecordMetadata>> sends = new ArrayList<>();
             for (String value : values) {
-                sends.add(producer.send(new ProducerRecord<>(topic, sends.size() % partitions, value, value)));
+                sends.add(producer.send(
+                        new ProducerRecord<>(topic, sends.size() % partitions, "key" + sends.size(), value)));
             }
             producer.flush();
             for (Future<RecordMetadata> send : sends) {
