@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -26,6 +28,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.MetadataLog;
@@ -41,6 +44,7 @@ public final class ManyClients extends Exercise {
     /** A quota is averaged over 11 s, so one of 200 KB/s allows 2.25 MB at once. */
     private static final int BURST_BYTES = 3_000_000;
 
+    private static final long REQUIRED_QUOTA = 204_800;
     private static final long QUOTA_WINDOW_MILLIS = 8_000;
     private static final List<Integer> CROWDS = List.of(20, 200, CLIENTS);
     private static final NodeId BROKER = NodeId.kafka(1);
@@ -49,6 +53,8 @@ public final class ManyClients extends Exercise {
     private static final Note<Long> DELAY = Note.number("throttle time of ");
     private static final Note<Long> BURST_MILLIS = Note.number("duration of the noisy burst");
     private static final Note<Long> LIMIT = Note.number("connection limit");
+    private static final Note<Long> HIGHEST_LIMIT = Note.number("highest connection limit of any address");
+    private static final Note<Long> QUOTA = Note.number("write quota of ");
     private static final Note<Long> SERVED = Note.number("clients served");
     private static final Note<Long> COUNTED = Note.number("connections counted by the broker");
     private static final Note<Measurement> RUN = Measurement.note("run with clients: ");
@@ -85,12 +91,15 @@ public final class ManyClients extends Exercise {
             long begun = System.nanoTime();
             trial.note(DELAY.of("noisy"), burst(traffic, broker, trial.given("noisy")));
             trial.note(BURST_MILLIS, (System.nanoTime() - begun) / 1_000_000);
-            if (delay > 0) {
+            long quota = WriteQuotas.of(admin, "app-" + trial.number());
+            trial.note(QUOTA.of("app"), quota);
+            trial.note(QUOTA.of("noisy"), WriteQuotas.of(admin, trial.given("noisy")));
+            if (delay > 0 || quota != WriteQuotas.NONE) {
                 return;
             }
 
             trial.phase(CROWD);
-            trial.note(LIMIT, limit(admin));
+            noteLimits(trial);
             for (int size : CROWDS) {
                 Traffic.Result result = traffic.readAndWrite(crowd, crowd.growTo(size));
                 trial.note(SERVED, (long) result.served());
@@ -119,14 +128,25 @@ public final class ManyClients extends Exercise {
         }
     }
 
-    private static long limit(Admin admin) throws ExecutionException, InterruptedException {
+    /** The address that the broker sees depends on the runtime, so an override for any address may be the one that applies. */
+    private static void noteLimits(Trial trial) throws ExecutionException, InterruptedException {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
-        return admin.describeConfigs(List.of(broker)).all().get().values().stream()
-                .flatMap(config ->
-                        Stream.of("max.connections.per.ip", "max.connections").map(config::get))
-                .mapToLong(entry -> Long.parseLong(entry.value()))
-                .min()
-                .orElseThrow();
+        Config config = Objects.requireNonNull(trial.bench()
+                .admin()
+                .describeConfigs(List.of(broker))
+                .all()
+                .get()
+                .get(broker));
+        long total = Long.parseLong(config.get("max.connections").value());
+        long perAddress = Long.parseLong(config.get("max.connections.per.ip").value());
+        long highest = Stream.of(
+                        config.get("max.connections.per.ip.overrides").value().split(","))
+                .filter(override -> !override.isBlank())
+                .mapToLong(override -> Long.parseLong(
+                        override.substring(override.lastIndexOf(':') + 1).strip()))
+                .reduce(perAddress, Math::max);
+        trial.note(LIMIT, Math.min(total, perAddress));
+        trial.note(HIGHEST_LIMIT, Math.min(total, highest));
     }
 
     @Override
@@ -146,14 +166,59 @@ public final class ManyClients extends Exercise {
     public List<Check> checks() {
         String free = "others-are-not-throttled";
         return List.of(
-                safety(free, "an ordinary client is not throttled", ManyClients::othersAreFree),
-                check("all-clients-are-served", "2,000 clients read and write at once", ManyClients::allAreServed)
+                safety(free, "an ordinary client is not throttled", ManyClients::othersHaveNoQuota),
+                check(
+                                "all-clients-are-served",
+                                "2,000 clients read and write at once",
+                                ManyClients::allAreServedWithRoom)
                         .after(free),
                 check(
                                 "noisy-client-is-throttled",
                                 "the noisy client is held to 200 KB/s",
-                                ManyClients::noisyIsThrottled)
+                                ManyClients::noisyHasItsQuota)
                         .after(free));
+    }
+
+    /** Revision 1 recorded only how the broker treated the lab's clients. */
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Map.of(
+                "others-are-not-throttled", ManyClients::othersAreFree,
+                "all-clients-are-served", ManyClients::allAreServed,
+                "noisy-client-is-throttled", ManyClients::noisyIsThrottled));
+    }
+
+    private static Verdict othersHaveNoQuota(Evidence evidence) {
+        Evidence phase = evidence.phase(BURST);
+        long quota = phase.get(QUOTA.of("app"));
+        return quota == WriteQuotas.NONE
+                ? othersAreFree(evidence)
+                : phase.expected("only {0} has a quota for writing", evidence.given("noisy"))
+                        .see("kafka-configs --describe --entity-type clients")
+                        .actual(
+                                "other clients may write only {0} bytes per second. A default quota, or one for a user, applies to every client",
+                                quota);
+    }
+
+    private static Verdict allAreServedWithRoom(Evidence evidence) {
+        Verdict served = allAreServed(evidence);
+        long limit = evidence.phase(CROWD).get(HIGHEST_LIMIT);
+        return served instanceof Verdict.Pass && limit < SUFFICIENT_LIMIT
+                ? evidence.expected("the broker takes 2,000 connections, and has room for 100 more")
+                        .see("kafka-configs --describe --entity-type brokers --entity-name 1")
+                        .actual("its limit is {0}", limit)
+                : served;
+    }
+
+    /** A somewhat lower quota, such as 200000, also meets the task. A far lower one is in the wrong unit. */
+    private static Verdict noisyHasItsQuota(Evidence evidence) {
+        long quota = evidence.phase(BURST).get(QUOTA.of("noisy"));
+        return quota == WriteQuotas.NONE || (quota >= REQUIRED_QUOTA / 2 && quota <= REQUIRED_QUOTA)
+                ? noisyIsThrottled(evidence)
+                : evidence.expected(
+                                "client {0} may write {1} bytes per second", evidence.given("noisy"), REQUIRED_QUOTA)
+                        .see("kafka-configs --describe --entity-type clients")
+                        .actual("its quota is {0} bytes per second", quota);
     }
 
     private static Verdict othersAreFree(Evidence evidence) {
