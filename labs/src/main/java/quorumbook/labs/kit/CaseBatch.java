@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import quorumbook.labs.Patience;
 import quorumbook.labs.history.Waited;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.search.Plan;
 
 /**
@@ -43,11 +44,12 @@ final class CaseBatch implements AutoCloseable {
     private CaseBatch(int parallelism) {
         this.maxThreads = parallelism == Search.DEFAULT_PARALLELISM ? MAX_GROWTH * parallelism : parallelism;
         this.threads = new ThreadPoolExecutor(
-                parallelism, maxThreads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread thread = new Thread(work, "quorumbook-case");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                parallelism,
+                maxThreads,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                DaemonThreads.factory("quorumbook-case"));
     }
 
     /** Cases with a repeated disturbance start first, since they take the longest. */

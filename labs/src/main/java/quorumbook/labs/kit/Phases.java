@@ -10,6 +10,7 @@ import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Sentence;
 
 /** Finds a phase in a trial, and judges what can go wrong in any phase. */
 final class Phases {
@@ -20,6 +21,8 @@ final class Phases {
         Event.Phase last = evidence.last(Event.Phase.class);
         return whyItEnded(evidence.since(last), last.name());
     };
+
+    private static final int MAX_ARGUMENT = 110;
 
     private Phases() {}
 
@@ -85,9 +88,9 @@ final class Phases {
                 "the phase \"{0}\" did not finish",
                 name);
         if (last instanceof Event.Violated violation) {
-            return phase.expected("when {0}, {1}", name, violation.expected())
+            return phase.expected("when {0}, {1}", name, shortened(violation.expected()))
                     .at(violation)
-                    .actual("{0}", violation.actual());
+                    .actual("{0}", shortened(violation.actual()));
         }
         if (last instanceof Event.Awaited wait) {
             return phase.expected("when {0}, {1} in {2} is {3}", name, wait.subject(), wait.worker(), wait.expected())
@@ -113,5 +116,14 @@ final class Phases {
 
     static Verdict endedIn(String name) {
         return skipped("the trial ended in the phase \"{0}\"", name);
+    }
+
+    /** A long list of records must not push the example off the screen. The timeline has all of it. */
+    private static Sentence shortened(Sentence sentence) {
+        return new Sentence(
+                sentence.template(),
+                sentence.arguments().stream()
+                        .map(text -> text.length() > MAX_ARGUMENT ? text.substring(0, MAX_ARGUMENT) + "…" : text)
+                        .toList());
     }
 }
