@@ -1,5 +1,4 @@
 // caught by: send-waits-for-the-broker
-// needs fault: ClientsDelayed
 // Returns while the records are still in the buffer.
 void sendAll(String topic, Map<String, String> records) throws Exception {
     Properties settings = new Properties();

@@ -1,0 +1,79 @@
+package quorumbook.labs.kafka.firstclient;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Judge;
+
+/** The judges for histories that the scripted trial of revision 1 has stored. */
+final class Revision1 {
+    private static final int COUNT = 600;
+    private static final Note<List<String>> RECORDS = Note.words("records to send", " ");
+    private static final Note<String> STEM = Note.text("values begin with");
+    private static final Note<Boolean> LATE = Note.flag("more records were written");
+
+    private Revision1() {}
+
+    static Map<String, Judge> judges() {
+        return Map.of(
+                "records-are-sent",
+                Checks.callable(
+                        FirstClient.SIGNATURES, e -> areInTheTopic(e.phase("records are sent"), "after sendAll")),
+                "send-waits-for-the-broker",
+                e -> areInTheTopic(e.phase("the network is slow"), "at the moment when sendAll returns"),
+                "all-records-are-read",
+                Revision1::allAreRead);
+    }
+
+    private static Verdict areInTheTopic(Evidence phase, String when) {
+        List<String> expected = phase.get(RECORDS);
+        Event.LogSeen log = phase.last(Event.LogSeen.class);
+        List<String> found = log.entries().stream()
+                .map(entry -> entry.key().orElse("(no key)") + "=" + entry.value())
+                .sorted()
+                .toList();
+        return found.equals(expected)
+                ? pass("all {0} records are in the topic {1}", found.size(), when)
+                : phase.expected("{0}, the topic has {1}", when, expected)
+                        .see("kafka-console-consumer --topic {0} --from-beginning --timeout-ms 3000", log.topic())
+                        .at(log)
+                        .actual("it has {0}", found.stream().limit(10).toList());
+    }
+
+    private static Verdict allAreRead(Evidence evidence) {
+        Evidence phase = evidence.phase("the topic was filled earlier");
+        String result = require(phase.results("readAll").stream().findFirst(), "readAll was not called");
+        List<String> values =
+                Stream.of(result.split(" ")).filter(value -> !value.isEmpty()).toList();
+        List<String> old = values.stream()
+                .filter(value -> !value.startsWith("late"))
+                .sorted()
+                .toList();
+        List<String> expected = Reading.values(phase.get(STEM), COUNT);
+        if (old.equals(expected)) {
+            return pass("it returned all {0} values", COUNT);
+        }
+        var failure = phase.expected(
+                        "readAll returns the {0} values from {1} to {2}, each once",
+                        COUNT, expected.get(0), expected.get(COUNT - 1))
+                .at(Event.Called.class);
+        if (old.size() < values.size()) {
+            return failure.actual(
+                    "it returned {0} of them, and {1} that were written while it waited",
+                    old.size(), values.size() - old.size());
+        }
+        // A program with a time limit of its own may give up because the machine is too slow.
+        return failure.at(LATE)
+                .actual(
+                        "it returned {0} values; the first ones: {1}",
+                        values.size(), values.stream().limit(3).toList());
+    }
+}

@@ -1,0 +1,113 @@
+package quorumbook.labs.kafka.firstclient;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.probe.TopicProbe;
+
+/** The scenarios for {@code sendAll}. An instance stands for one call, with a topic of its own. */
+final class Sending {
+    private static final int COUNT = 4;
+
+    /** Over half of the default batch.size, so that each record needs a request of its own. */
+    private static final String PADDING = " ".repeat(9_000);
+
+    /** A request is delayed for this much longer than a whole call took, which outlasts any sleep in it. */
+    private static final Duration EXTRA_DELAY = Duration.ofSeconds(3);
+
+    private final Case run;
+    private final String topic;
+    private final Call call;
+    private final List<String> expected = new ArrayList<>();
+
+    private Sending(Case run, String purpose, String padding) throws Exception {
+        this.run = run;
+        this.topic = Topics.fresh(run, purpose, 1);
+        Map<String, String> records = new TreeMap<>();
+        for (int number = 1; number <= COUNT; number++) {
+            String value = "value" + run.random().nextInt(1000);
+            records.put("key" + number, value + padding);
+            expected.add("key" + number + "=" + value);
+        }
+        this.call = Call.of("sendAll", topic, records);
+    }
+
+    static void twice(Case run) throws Exception {
+        Worker producer = run.worker("producer");
+        for (String purpose : List.of("first", "second")) {
+            Sending sending = new Sending(run, purpose, "");
+            producer.call(sending.call);
+            sending.expectRecords(sending.awaitRecords());
+        }
+    }
+
+    static void slowly(Case run) throws Exception {
+        Worker producer = run.worker("producer").prepare();
+        Sending timed = new Sending(run, "timed", "");
+        long begun = System.nanoTime();
+        producer.call(timed.call);
+        Duration delay = EXTRA_DELAY.plusNanos(System.nanoTime() - begun);
+        timed.awaitRecords();
+        new Sending(run, "slow", PADDING).delayARequest(producer, delay);
+    }
+
+    private void delayARequest(Worker producer, Duration delay) throws Exception {
+        AtomicBoolean ended = new AtomicBoolean();
+        run.disturb(
+                producer,
+                Disturbance.change("the next produce request is delayed for some seconds", () -> {
+                            run.bench().patience().quiet(delay, ended::get);
+                            if (ended.get()) {
+                                producer.kill();
+                            }
+                        })
+                        .beforeRequest()
+                        .on(RequestKind.PRODUCE));
+        run.step("sendAll is called again, with {0} large records", () -> producer.start(call), COUNT);
+        boolean returned = producer.awaitReturnOrThrow().end() == Event.CallEnd.RETURNED;
+        ended.set(true);
+        awaitRecords();
+        run.stopDisturbing();
+        // A program may throw after a time limit of its own, and a retry may write a record twice.
+        if (returned || !run.wasDisturbed()) {
+            expectRecords(records().stream().distinct().toList());
+        }
+    }
+
+    /** Only a delayed request shows reliably that a program does not wait, so without one its records get time to arrive. */
+    private List<String> awaitRecords() throws Exception {
+        run.bench()
+                .patience()
+                .quiet(
+                        Worker.REACTION_TIMEOUT,
+                        () -> run.wasDisturbed() || records().size() >= COUNT);
+        return records();
+    }
+
+    private void expectRecords(List<String> found) {
+        run.expect(
+                found.equals(expected),
+                "after sendAll the topic has {0}",
+                "it has {1}",
+                expected,
+                found.stream().limit(10).toList());
+    }
+
+    private List<String> records() throws Exception {
+        return TopicProbe.log(run.bench(), topic).entries().stream()
+                .map(entry ->
+                        entry.key().orElse("(no key)") + "=" + entry.value().stripTrailing())
+                .sorted()
+                .toList();
+    }
+}
