@@ -1,5 +1,4 @@
 // caught by: waits-for-a-late-reply
-// needs fault: ReplyHeld
 // The producer is idempotent, but a second send is a new record.
 void publish(String topic, List<String> values) throws Exception {
     try (var sender = producer(Map.of("enable.idempotence", "true"))) {

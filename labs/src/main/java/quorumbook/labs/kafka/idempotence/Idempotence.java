@@ -1,25 +1,44 @@
 package quorumbook.labs.kafka.idempotence;
 
-import static quorumbook.labs.kit.Verdicts.pass;
-
 import java.util.List;
+import java.util.Map;
 import quorumbook.labs.Check;
-import quorumbook.labs.Verdict;
-import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Checks;
-import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 
 /** An idempotent producer's own retries create no duplicates. A second send by the application does. */
 public final class Idempotence extends Exercise {
+    static final String SIGNATURE = "void publish(String topic, List<String> values)";
+
+    private static final String NO_FAULT = "nothing fails";
+    private static final String LATE_REPLY = "a reply is late";
+    private static final String LOST_REPLIES = "replies are lost";
+    private static final String LOST_REQUEST = "a request is lost";
+    private static final String OUTAGE = "requests are lost for over " + Outage.LENGTH.toSeconds() + " s";
+
     public Idempotence() {
         super(named("kafka/idempotence")
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "payments-"))
                 .setUp(bench -> Topics.create(bench, bench.given().value("topic"), 1))
-                .trial(1, trial -> new PublishScenario(trial).run()));
+                .search(
+                        1,
+                        Search.when(NO_FAULT, Payments::twoTopics),
+                        Search.when(LATE_REPLY, run -> new Payments(run).delayAReply())
+                                .budget(4),
+                        Search.when(
+                                        LOST_REPLIES,
+                                        run -> new Payments(run)
+                                                .lose(Disturbance.lostReply().repeated(5)))
+                                .budget(8),
+                        Search.when(LOST_REQUEST, run -> new Payments(run).lose(Disturbance.lostRequest()))
+                                .budget(6),
+                        Search.when(OUTAGE, run -> new Payments(run).loseAllRequests())
+                                .startedEarly()));
     }
 
     @Override
@@ -29,41 +48,28 @@ public final class Idempotence extends Exercise {
                 check(
                         written,
                         "publish writes each value once, in order",
-                        Checks.callable(
-                                "void publish(String topic, List<String> values)",
-                                eachOnceInOrder(PublishScenario.NO_FAULT))),
+                        Checks.callable(SIGNATURE, Checks.completes(NO_FAULT))),
                 check(
                                 "waits-for-a-late-reply",
-                                "publish waits for a late reply, and writes no duplicate",
-                                eachOnceInOrder(PublishScenario.LATE_REPLY))
+                                "publish waits " + Payments.LATENESS.toSeconds()
+                                        + " s for a late reply, and writes no duplicate",
+                                Checks.completes(LATE_REPLY))
                         .after(written),
                 check(
                                 "no-duplicate-after-a-lost-reply",
                                 "a lost reply causes no duplicate",
-                                eachOnceInOrder(PublishScenario.LOST_REPLIES))
+                                Checks.completes(LOST_REPLIES))
                         .after(written),
                 check(
                                 "no-gap-after-a-lost-request",
-                                "the records of a lost request are still written, in order",
-                                eachOnceInOrder(PublishScenario.LOST_REQUEST))
+                                "each value is written once, in order, if requests are lost for "
+                                        + Outage.LENGTH.toSeconds() + " s",
+                                Checks.completes(LOST_REQUEST, OUTAGE))
                         .after(written));
     }
 
-    private static Judge eachOnceInOrder(String phase) {
-        return evidence -> compare(evidence.phase(phase), phase);
-    }
-
-    private static Verdict compare(Evidence phase, String when) {
-        List<String> expected = phase.get(PublishScenario.VALUES);
-        Event.LogSeen log = phase.last(Event.LogSeen.class);
-        List<String> found = log.entries().stream().map(Event.LogEntry::value).toList();
-        return found.equals(expected)
-                ? pass("{0} values, {0} records, in order", found.size())
-                : phase.expected("when {0}, the topic has {1} records: {2}", when, expected.size(), expected)
-                        .see("kafka-console-consumer --topic {0} --from-beginning --timeout-ms 3000", log.topic())
-                        .at(log)
-                        .actual(
-                                "it has {0}: {1}",
-                                found.size(), found.stream().limit(40).toList());
+    @Override
+    protected List<Map<String, Judge>> earlierJudges() {
+        return List.of(Revision1.judges());
     }
 }

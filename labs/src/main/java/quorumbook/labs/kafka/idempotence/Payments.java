@@ -1,0 +1,132 @@
+package quorumbook.labs.kafka.idempotence;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.probe.TopicProbe;
+
+/** The scenarios for {@code publish}. Each ends by comparing its topic with the values of all calls. */
+final class Payments {
+    /** Longer than the starter file waits before it sends a record again. */
+    static final Duration LATENESS = Duration.ofSeconds(4);
+
+    private final Case run;
+    private final Worker producer;
+    private final String topic;
+    private final List<String> values = new ArrayList<>();
+
+    Payments(Case run) throws Exception {
+        this(run, run.worker("producer"), "case");
+    }
+
+    private Payments(Case run, Worker producer, String purpose) throws Exception {
+        this.run = run;
+        this.producer = producer;
+        this.topic = Topics.fresh(run, purpose, 1);
+    }
+
+    static void twoTopics(Case run) throws Exception {
+        Worker producer = run.worker("producer");
+        new Payments(run, producer, "first").publish(3).awaitRecords().expectEachOnceInOrder();
+        new Payments(run, producer, "second").publish(7).awaitRecords().expectEachOnceInOrder();
+    }
+
+    void delayAReply() throws Exception {
+        AtomicBoolean returned = new AtomicBoolean();
+        run.disturb(
+                producer,
+                Disturbance.change(
+                                "this reply is held back for {0} s",
+                                () -> {
+                                    long before = acknowledgements();
+                                    run.bench().patience().quiet(LATENESS, returned::get);
+                                    // After request.timeout.ms, the producer gets its acknowledgement on a new
+                                    // connection.
+                                    expectAcknowledged(!returned.get() || acknowledgements() > before);
+                                },
+                                LATENESS.toSeconds())
+                        .on(RequestKind.PRODUCE));
+        publish(3);
+        returned.set(true);
+        awaitRecords().expectEachOnceInOrder();
+        if (producer.link(NodeId.kafka(1)).requests(RequestKind.PRODUCE) == 0) {
+            throw new ClusterException(
+                    "Your producer did not connect to bootstrapServers(), so no reply could be delayed.");
+        }
+        // With acks=0 there is no reply to hold back.
+        expectAcknowledged(acknowledgements() > 0);
+    }
+
+    void lose(Disturbance loss) throws Exception {
+        run.disturb(producer, loss.on(RequestKind.PRODUCE));
+        publish(3).publish(2).expectEachOnceInOrder();
+    }
+
+    void loseAllRequests() throws Exception {
+        Outage outage = new Outage();
+        run.disturbAlways(
+                producer,
+                Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
+        publish(3).expectEachOnceInOrder();
+    }
+
+    private Payments publish(int count) throws Exception {
+        // The letter shows the order of the values, and the number differs between attempts.
+        List<String> next = IntStream.range(values.size(), values.size() + count)
+                .mapToObj(index ->
+                        Character.toString('a' + index) + (10 + run.random().nextInt(90)))
+                .toList();
+        values.addAll(next);
+        String list = Call.of("java.util.Arrays.asList", next.toArray()).java();
+        producer.call(new Call("publish", Message.of("publish(\"{0}\", new java.util.ArrayList<>({1}))", topic, list)));
+        return this;
+    }
+
+    /** Only a held reply shows reliably that a program does not wait, so its records get time to arrive. */
+    private Payments awaitRecords() throws InterruptedException {
+        run.bench().patience().quiet(Worker.REACTION_TIMEOUT, () -> records().size() >= values.size());
+        return this;
+    }
+
+    private long acknowledgements() {
+        return run.requests(producer).stream().filter(Event.Requested::ok).count();
+    }
+
+    private void expectAcknowledged(boolean acknowledged) {
+        run.expect(
+                acknowledged,
+                "publish waits until the broker has acknowledged all records",
+                "it returned without an acknowledgement");
+    }
+
+    private void expectEachOnceInOrder() throws Exception {
+        run.stopDisturbing();
+        List<String> found = records();
+        run.expect(
+                found.equals(values),
+                "the topic has {0} records: {1}",
+                "it has {2}: {3}",
+                values.size(),
+                values,
+                found.size(),
+                found.stream().limit(40).toList());
+    }
+
+    private List<String> records() throws Exception {
+        return TopicProbe.log(run.bench(), topic).entries().stream()
+                .map(Event.LogEntry::value)
+                .toList();
+    }
+}
