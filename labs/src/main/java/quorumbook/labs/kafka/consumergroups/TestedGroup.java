@@ -1,45 +1,66 @@
 package quorumbook.labs.kafka.consumergroups;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
 
-/** The learner's consumers that use one rebalance protocol, and what the trial expects of them. */
+/** The scenarios for a group of the learner's consumers that use one rebalance protocol. */
 final class TestedGroup {
     /** Matches the 3 in "[3]" and in "[orders-12-3]", so that a program may report numbers or TopicPartitions. */
     private static final Pattern PARTITION = Pattern.compile("(\\d{1,9})(?=[\\s,\\]}]|$)");
 
-    private final String topic;
+    /** Differs from the round numbers after which a program might commit, and gives one partition two records. */
+    private static final int FIRST_RECORDS = 7;
+
+    /** A program may report its partitions after each poll, and poll for ten seconds. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(12);
+
+    /** A classic member learns of a rebalance within heartbeat.interval.ms, by default 3 s. */
+    private static final Duration UNTIL_NEXT_HEARTBEAT = Duration.ofSeconds(4);
+
+    /** It includes the start of the new member, while the members of all other cases start too. */
+    private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(40);
+
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
+    private static final int MAX_SHOWN = 6;
+
+    private final Case run;
     private final String protocol;
+    private final Clicks clicks;
     private final WorkerGroup group;
     private final List<Worker> members = new ArrayList<>();
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private boolean forbidsRepeats;
 
-    TestedGroup(Trial trial, String topic, String protocol) {
-        this.topic = topic;
+    TestedGroup(Case run, String protocol) throws Exception {
+        this.run = run;
         this.protocol = protocol;
-        this.group = new WorkerGroup(trial, topic + "-" + protocol);
+        this.clicks = new Clicks(run);
+        this.group = new WorkerGroup(run, clicks.topic() + "-" + protocol);
     }
 
-    /** The worker's name begins with the protocol; the checks tell the two groups apart by it. */
-    void addMember() throws Exception {
-        Worker member = group.member(protocol + " " + (members.size() + 1));
-        members.add(member);
-        member.start(Call.of("consume", topic, group.id(), protocol));
-    }
-
-    void awaitProcessed(List<String> values) throws Exception {
+    void readAlone() throws Exception {
+        List<String> values = clicks.append(FIRST_RECORDS);
+        start(nextMember());
         group.awaitProcessed(values);
-        group.record();
     }
 
-    void awaitMembership() throws Exception {
+    void becomeAMember() throws Exception {
+        readAlone();
         group.await(
                 "the number of members",
                 "1",
@@ -52,12 +73,139 @@ final class TestedGroup {
                 () -> group.state().protocol());
     }
 
+    void joinWhileIdle() throws Exception {
+        forbidsRepeats = true;
+        readAlone();
+        join(nextMember());
+        expectEachProcessedOnce();
+    }
+
+    /** The first member gives up its partitions last, so any outdated offset that it commits then takes effect. */
+    void joinTwice() throws Exception {
+        joinWhileIdle();
+        if (usesCooperativeAssignor()) {
+            return;
+        }
+        Worker first = members.get(0).holdAt(report -> report.what().equals(WorkerGroup.PROCESSED));
+        Worker third = nextMember().prepare();
+        run.step("member 1 takes some seconds for its next record", () -> clicks.append(Clicks.PARTITIONS));
+        run.bench().patience().holds(Worker.REACTION_TIMEOUT, first::isHeld);
+        start(third);
+        run.bench()
+                .patience()
+                .holds(Worker.CALL_TIMEOUT, () -> nextState().members().size() == members.size());
+        run.bench().patience().holds(UNTIL_NEXT_HEARTBEAT, () -> false);
+        first.release();
+        awaitStable();
+        expectEachProcessedOnce();
+    }
+
+    void joinWhileBusy() throws Exception {
+        forbidsRepeats = true;
+        readAlone();
+        Worker second = nextMember().prepare();
+        if (usesCooperativeAssignor()) {
+            join(second);
+        } else {
+            clicks.keepWritingDuring(group, () -> join(second));
+        }
+        expectEachProcessedOnce();
+    }
+
+    /** No record arrives before the reports are compared, since partitions also move while a topic is idle. */
+    void joinAndCrash() throws Exception {
+        readAlone();
+        awaitReportedPartitions();
+        join(nextMember());
+        awaitReportedPartitions();
+        group.awaitProcessed(clicks.append(Clicks.PARTITIONS));
+        crashFirstMember();
+        awaitStable();
+        awaitReportedPartitions();
+        group.awaitProcessed(clicks.append(Clicks.PARTITIONS));
+        awaitReportedPartitions();
+    }
+
+    private Worker nextMember() {
+        return group.member("member " + (members.size() + 1));
+    }
+
+    private void start(Worker member) throws Exception {
+        members.add(member);
+        if (forbidsRepeats) {
+            // Failing inside the report makes the example end with the rebalance and its commits.
+            run.disturbAlways(
+                    member,
+                    Disturbance.changeAt(
+                                    "this record has been reported before", report -> failAsRepeated(report.details()))
+                            .duringReport(WorkerGroup.PROCESSED)
+                            .where(report -> !reported.add(report.details())));
+        }
+        run.step(
+                "{0} starts, with group.protocol={1}",
+                () -> member.start(Call.of("consume", clicks.topic(), group.id(), protocol)), member.name(), protocol);
+    }
+
+    private void join(Worker member) throws Exception {
+        start(member);
+        awaitStable();
+    }
+
+    /** Such a consumer gets records during a rebalance, when it cannot commit. The lesson does not teach how to handle that. */
+    private boolean usesCooperativeAssignor() throws Exception {
+        return run.bench().admin().describeConsumerGroups(List.of(group.id())).all().get().values().stream()
+                .anyMatch(described -> described
+                        .partitionAssignor()
+                        .equals(CooperativeStickyAssignor.COOPERATIVE_STICKY_ASSIGNOR_NAME));
+    }
+
+    /** A member that has processed the new record of a partition has passed all that it is going to repeat there. */
+    private void expectEachProcessedOnce() throws Exception {
+        group.awaitProcessed(clicks.append(Clicks.PARTITIONS));
+        run.await(
+                Worker.REACTION_TIMEOUT,
+                () -> clicks.values().stream()
+                        .filter(value -> !group.hasProcessed(List.of(value)))
+                        .limit(MAX_SHOWN)
+                        .toList(),
+                List::isEmpty,
+                "each record is processed",
+                "with group.protocol={1}, records were skipped, such as {0}",
+                protocol);
+    }
+
+    private void failAsRepeated(String value) {
+        int index = clicks.values().indexOf(value);
+        run.expect(index >= 0, "only the values of records are reported as processed", "{0} was reported", value);
+        int partition = Clicks.partitionOf(index);
+        String lastCommit = run.evidence().all(Event.Requested.class).stream()
+                .filter(Event.Requested::ok)
+                .flatMap(commit -> Stream.of(commit.details().split(" ")))
+                .filter(offset -> offset.startsWith("p" + partition + "="))
+                .reduce("none", (earlier, later) -> later);
+        run.expect(
+                false,
+                "a new owner continues where the old one was",
+                "with group.protocol={0}, {1} was processed twice. It is at offset {2} of partition {3}; the last commit there was: {4}",
+                protocol,
+                value,
+                index / Clicks.PARTITIONS,
+                partition,
+                lastCommit);
+    }
+
+    /** Describing a group takes several requests, and many cases wait for a rebalance at once. */
+    private GroupStatus nextState() throws Exception {
+        Eventually.look(PROBE_INTERVAL, PROBE_INTERVAL, () -> false, Boolean::booleanValue);
+        return group.state();
+    }
+
     /** With a cooperative assignor a group is also stable between two rounds, while some partitions have no owner. */
-    void awaitStable() throws Exception {
+    private void awaitStable() throws Exception {
         String template = "{0}, with members: {1}, assigned partitions: {2}";
-        String expected = Message.of(template, "Stable", members.size(), RebalanceScenario.PARTITIONS);
-        group.await("the state", expected, Worker.CALL_TIMEOUT, () -> {
-            GroupStatus status = group.state();
+        String expected = Message.of(template, "Stable", members.size(), Clicks.PARTITIONS);
+        group.await("the state", expected, REBALANCE_TIMEOUT, () -> {
+            GroupStatus status = nextState();
             int assigned = status.members().stream()
                     .mapToInt(member -> member.partitions().size())
                     .sum();
@@ -65,18 +213,18 @@ final class TestedGroup {
         });
     }
 
-    void awaitReportedPartitions() throws Exception {
+    private void awaitReportedPartitions() throws Exception {
         String assigned = inAnyOrder(
                 group.state().members().stream().map(member -> member.numbers().toString()));
         group.await(
                 "the last report(\"owns\", …) of each member",
                 assigned,
-                Worker.REACTION_TIMEOUT,
+                REPORT_TIMEOUT,
                 () -> inAnyOrder(members.stream().map(this::reportedPartitions)));
     }
 
     /** The broker does not know the workers' names, so the member is found by the partitions that it has reported. */
-    void crashFirstMember() throws Exception {
+    private void crashFirstMember() throws Exception {
         Worker first = members.remove(0);
         String partitions = reportedPartitions(first);
         group.crash(first, member -> member.numbers().toString().equals(partitions));

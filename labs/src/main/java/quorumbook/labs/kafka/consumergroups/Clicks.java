@@ -1,0 +1,95 @@
+package quorumbook.labs.kafka.consumergroups;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.StringSerializer;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.WorkerGroup;
+
+/** The topic of one case, and the lab's producer for it. A value such as {@code c42-p3-7} is at offset 7 of partition 3. */
+final class Clicks {
+    static final int PARTITIONS = 6;
+
+    /** Far shorter than the interval of a timer that a program might commit on. */
+    private static final Duration INTERVAL = Duration.ofMillis(25);
+
+    /** The lab must be able to record a report of each record. */
+    private static final int MAX_RECORDS = Worker.MAX_REPORTS * 3 / 4;
+
+    private final String topic;
+    private final String stem;
+    private final KafkaProducer<String, String> producer;
+
+    // Guarded by this.
+    private final List<String> values = new ArrayList<>();
+    private final List<Future<RecordMetadata>> sends = new ArrayList<>();
+
+    Clicks(Case run) throws Exception {
+        this.topic = Topics.fresh(run, "case", PARTITIONS);
+        this.stem = "c" + (10 + run.random().nextInt(90));
+        this.producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", run.cluster().bootstrapServers(), "enable.metrics.push", false),
+                new StringSerializer(),
+                new StringSerializer());
+        run.closeAtEnd(() -> producer.close(Duration.ZERO));
+    }
+
+    /** Alternates between the halves that two members usually own, so that one of any two records is in a partition that moves. */
+    static int partitionOf(int index) {
+        return index % 2 * (PARTITIONS / 2) + index % PARTITIONS / 2;
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    synchronized List<String> values() {
+        return List.copyOf(values);
+    }
+
+    /** Writes to the partitions in turn, and returns these values when the broker has them and all earlier ones. */
+    synchronized List<String> append(int count) throws Exception {
+        send(count);
+        for (Future<RecordMetadata> send : sends) {
+            send.get(Worker.CALL_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        }
+        return List.copyOf(values.subList(values.size() - count, values.size()));
+    }
+
+    /** It waits for the group to keep up. On a slow machine a backlog would make batches so long that a timer commits after each. */
+    void keepWritingDuring(WorkerGroup group, Trial.Action action) throws Exception {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        Future<?> writing = timer.scheduleWithFixedDelay(
+                () -> send(values().size() < MAX_RECORDS && group.hasProcessed(values()) ? 2 : 0),
+                0,
+                INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
+        try {
+            action.run();
+        } finally {
+            writing.cancel(false);
+            timer.shutdown();
+        }
+    }
+
+    private synchronized void send(int count) {
+        for (int sent = 0; sent < count; sent++) {
+            int partition = partitionOf(values.size());
+            String value = stem + "-p" + partition + "-" + values.size() / PARTITIONS;
+            sends.add(producer.send(new ProducerRecord<>(topic, partition, "visitor", value)));
+            values.add(value);
+        }
+    }
+}
