@@ -14,7 +14,7 @@ public record ExampleText(List<Line> lines) {
     /** With the verdict around them, so many fit on a screen of 24 rows. */
     public static final int SCREEN_ROWS = 10;
 
-    public static final int PAGE_ROWS = 30;
+    public static final int PAGE_ROWS = 18;
 
     private static final int WIDTH = 78;
     private static final int NUMBER_WIDTH = 5;
