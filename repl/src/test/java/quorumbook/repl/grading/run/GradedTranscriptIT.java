@@ -28,7 +28,10 @@ class GradedTranscriptIT {
 
             assertThat(examined.report().outcome()).isEqualTo(Verdict.Outcome.FAIL);
             assertThat(examined.failed()).containsOnlyKeys(3, 4, 5, 6, 7);
-            GoldenText.check("/quorumbook/repl/grading/run/transcript.txt", examined.transcript());
+            // The status poller adds this line if its first poll came before the server was ready.
+            GoldenText.check(
+                    "/quorumbook/repl/grading/run/transcript.txt",
+                    examined.transcript().replace("zk1 now serves\n", ""));
         }
     }
 }
