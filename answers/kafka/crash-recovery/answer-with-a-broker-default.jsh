@@ -1,4 +1,4 @@
-// Flushes through the brokers' default, so the lab's own topics lose nothing either.
+// Flushes through the default of all brokers, which must not reach the topics of the lab.
 /predict kill-one-replica no
 /predict power-one-replica yes
 /predict power-one-of-three no

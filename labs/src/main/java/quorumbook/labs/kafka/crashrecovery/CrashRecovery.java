@@ -150,37 +150,9 @@ public final class CrashRecovery extends Exercise {
                 : failure.actual("partitions: {0}, replication factor: {1}", replicas.size(), replicas.get(0));
     }
 
-    private static long lost(Evidence evidence, Case each) {
-        return evidence.phase(each.outage().phase()).get(Scenario.LOST.of(each.topic()));
-    }
-
-    /** A power loss that is proved takes nothing only from logs that were flushed, so the learner has changed the brokers' default. */
     private static Verdict predictions(Evidence evidence) {
-        return CASES.stream().allMatch(each -> lost(evidence, each) == 0)
-                ? predictionsIfAllWasFlushed(evidence)
-                : predictionsOfLosses(evidence);
-    }
-
-    private static Verdict predictionsIfAllWasFlushed(Evidence evidence) {
-        return CASES.stream()
-                .map(each -> each.question()
-                        .answer(evidence)
-                        .compare(
-                                each.loses(),
-                                each.loses()
-                                        ? "with Kafka's default flush setting, records are lost: {0}"
-                                        : "no record was lost: {0}",
-                                each.explanation()))
-                .filter(Verdict.Fail.class::isInstance)
-                .findFirst()
-                .orElseGet(() -> evidence.lastTrial()
-                        .passIfProved(
-                                "all four are right for Kafka's default; your brokers flushed the lab's topics too"));
-    }
-
-    private static Verdict predictionsOfLosses(Evidence evidence) {
         for (Case each : CASES) {
-            long lost = lost(evidence, each);
+            long lost = evidence.phase(each.outage().phase()).get(Scenario.LOST.of(each.topic()));
             require(
                     each.loses() == (lost > 0),
                     "the staged outage for {0} did not have its usual effect",

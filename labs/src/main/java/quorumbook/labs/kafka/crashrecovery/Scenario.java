@@ -32,6 +32,7 @@ final class Scenario {
 
     static final Note<Measurement> SPEED = Measurement.note("speed of ");
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
+    private static final String NEVER = Long.toString(Long.MAX_VALUE);
 
     enum Topic {
         SINGLE,
@@ -69,15 +70,12 @@ final class Scenario {
                 Topic.REPLICATED, "replicated" + suffix,
                 Topic.FLUSHED, "flushed" + suffix,
                 Topic.LEARNERS, trial.given("safe")));
-        // With a minimum of 3, an acknowledgement proves that all three brokers have the record, however busy they are.
-        Map<Integer, List<Integer>> all = Map.of(0, List.of(1, 2, 3));
         trial.bench()
                 .admin()
                 .createTopics(List.of(
-                        new NewTopic("single" + suffix, Map.of(0, List.of(1))),
-                        new NewTopic("replicated" + suffix, all).configs(Map.of("min.insync.replicas", "3")),
-                        new NewTopic("flushed" + suffix, all)
-                                .configs(Map.of("min.insync.replicas", "3", "flush.messages", "1"))))
+                        labTopic("single" + suffix, List.of(1), NEVER),
+                        labTopic("replicated" + suffix, List.of(1, 2, 3), NEVER),
+                        labTopic("flushed" + suffix, List.of(1, 2, 3), "1")))
                 .all()
                 .get();
         List<String> names = List.copyOf(topics.values());
@@ -123,6 +121,21 @@ final class Scenario {
                     LOST.of(topic.getKey()),
                     values.stream().filter(value -> !found.contains(value)).count());
         }
+    }
+
+    /**
+     * The flush settings are explicit, because the learner may have changed the brokers' defaults. With all replicas as the minimum, an
+     * acknowledgement proves that each has the record, however busy the brokers are.
+     */
+    private static NewTopic labTopic(String name, List<Integer> brokers, String flushMessages) {
+        return new NewTopic(name, Map.of(0, brokers))
+                .configs(Map.of(
+                        "min.insync.replicas",
+                        Integer.toString(brokers.size()),
+                        "flush.messages",
+                        flushMessages,
+                        "flush.ms",
+                        NEVER));
     }
 
     /**
