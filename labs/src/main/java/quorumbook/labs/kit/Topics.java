@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -47,6 +48,12 @@ public final class Topics {
     /** Writes the values to the partitions in turn. Each partition gets one batch, which a consumer fetches as a whole. */
     public static void append(Bench bench, String topic, int partitions, List<String> values)
             throws ExecutionException, InterruptedException {
+        append(bench, topic, partitions, values, value -> value);
+    }
+
+    /** The same with other keys than the values themselves. */
+    public static void append(Bench bench, String topic, int partitions, List<String> values, UnaryOperator<String> key)
+            throws ExecutionException, InterruptedException {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", bench.cluster().bootstrapServers(),
                 "linger.ms", 10_000,
@@ -57,8 +64,8 @@ public final class Topics {
         try {
             List<Future<RecordMetadata>> sends = new ArrayList<>();
             for (String value : values) {
-                sends.add(producer.send(
-                        new ProducerRecord<>(topic, sends.size() % partitions, "key" + sends.size(), value)));
+                sends.add(
+                        producer.send(new ProducerRecord<>(topic, sends.size() % partitions, key.apply(value), value)));
             }
             producer.flush();
             for (Future<RecordMetadata> send : sends) {

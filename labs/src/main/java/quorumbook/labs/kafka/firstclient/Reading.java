@@ -31,7 +31,7 @@ final class Reading {
         this.run = run;
         this.topic = Topics.fresh(run, "filled", 1);
         this.expected = values("order" + run.random().nextInt(1000), count);
-        Topics.append(run.bench(), topic, 1, expected);
+        Topics.append(run.bench(), topic, 1, expected, value -> "customer");
         this.consumer = run.worker("consumer").prepare();
     }
 
