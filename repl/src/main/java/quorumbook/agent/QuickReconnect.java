@@ -6,7 +6,9 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
  * Lets an {@link Instance}'s ZooKeeper client reconnect after 100 ms, as it may in an ensemble. With one server it sleeps for one to
@@ -18,13 +20,13 @@ final class QuickReconnect implements HostProvider {
     /** Each failed attempt fails the pending requests, so a longer outage must not use up a program's retries faster than usual. */
     private static final int QUICK_ATTEMPTS = 2;
 
-    private final HostProvider original;
+    private final HostProvider proxies;
     private final Field isFirstConnect;
     // Used by the client's send thread only.
     private int attempts;
 
-    private QuickReconnect(HostProvider original, Field isFirstConnect) {
-        this.original = original;
+    private QuickReconnect(HostProvider proxies, Field isFirstConnect) {
+        this.proxies = proxies;
         this.isFirstConnect = isFirstConnect;
     }
 
@@ -35,8 +37,11 @@ final class QuickReconnect implements HostProvider {
             ClientCnxn client =
                     (ClientCnxn) field(sendThread.getClass(), "this$0").get(sendThread);
             Field provider = field(ClientCnxn.class, "hostProvider");
-            if (provider.get(client) instanceof HostProvider original && !(original instanceof QuickReconnect)) {
-                provider.set(client, new QuickReconnect(original, field(sendThread.getClass(), "isFirstConnect")));
+            if (!(provider.get(client) instanceof QuickReconnect)) {
+                // Curator puts an ensemble's real addresses into the client's own list, which bypasses the proxy.
+                HostProvider proxies = new StaticHostProvider(
+                        new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
+                provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
                 Field closing = field(ClientCnxn.class, "closing");
                 owner.onStop(() -> {
                     // Otherwise the client announces an expiry, and Curator opens another one.
@@ -66,27 +71,27 @@ final class QuickReconnect implements HostProvider {
     @Override
     public InetSocketAddress next(long spinDelay) {
         if (++attempts > QUICK_ATTEMPTS) {
-            return original.next(spinDelay);
+            return proxies.next(spinDelay);
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MILLIS));
         // The flag only suppresses the random sleep before a connection attempt.
         setTrue(isFirstConnect, Thread.currentThread());
-        return original.next(0);
+        return proxies.next(0);
     }
 
     @Override
     public void onConnected() {
         attempts = 0;
-        original.onConnected();
+        proxies.onConnected();
     }
 
     @Override
     public int size() {
-        return original.size();
+        return proxies.size();
     }
 
     @Override
     public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress current) {
-        return original.updateServerList(servers, current);
+        return proxies.updateServerList(servers, current);
     }
 }

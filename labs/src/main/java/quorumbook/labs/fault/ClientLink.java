@@ -38,6 +38,7 @@ public final class ClientLink implements AutoCloseable {
     private final Gate gate = new Gate();
     private final Function<Gate, Conversation> conversation;
     private final AtomicLong refusals = new AtomicLong();
+    private final AtomicLong accepted = new AtomicLong();
     private volatile boolean disconnected;
     // Guarded by this.
     private final List<ClientConnection> connections = new ArrayList<>();
@@ -294,6 +295,7 @@ public final class ClientLink implements AutoCloseable {
     }
 
     private void connect(Socket caller) throws IOException {
+        accepted.incrementAndGet();
         Socket called = new Socket();
         try {
             if (!gate.isCut() && !disconnected) {
@@ -318,6 +320,10 @@ public final class ClientLink implements AutoCloseable {
         } else {
             connection.start();
         }
+    }
+
+    boolean hasLostNoConnection() {
+        return accepted.get() == open();
     }
 
     void disconnect() {

@@ -63,6 +63,11 @@ public final class ClientLinks implements AutoCloseable {
         links.values().forEach(ClientLink::closeSessions);
     }
 
+    /** Whether clients have sent requests, and every connection that they opened is still open. */
+    public boolean areIntact() {
+        return requests() > 0 && links.values().stream().allMatch(ClientLink::hasLostNoConnection);
+    }
+
     /** The number of requests on all links together. */
     public long requests() {
         return links.values().stream().mapToLong(ClientLink::requests).sum();

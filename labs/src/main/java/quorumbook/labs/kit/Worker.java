@@ -193,6 +193,15 @@ public final class Worker implements AutoCloseable {
     /** The second half of {@link #call}. */
     public String awaitReturn() throws InterruptedException {
         Event.Called called = awaitCall();
+        if (trial instanceof Case run && failedOnItsConnection()) {
+            // A lost connection is otherwise inconclusive, since a starved machine can cause it.
+            run.expect(
+                    !links().areIntact(),
+                    "{0}(…) works",
+                    "it threw {1}, although its connections to connectString() are open",
+                    call.method(),
+                    called.value());
+        }
         trial.continueIf(called.end() == Event.CallEnd.RETURNED);
         return called.value();
     }
