@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -280,8 +281,8 @@ final class ContainerCluster implements Cluster {
 
     private Proof proof(String past, NodeId id, Function<ContainerNode, List<String>> effect) {
         try {
-            List<String> evidence = effect.apply(node(id));
-            return new Proof(id, past, witness.clock().instant(), evidence);
+            Instant began = witness.clock().instant();
+            return new Proof(id, past, began, effect.apply(node(id)));
         } catch (DockerException e) {
             throw new ClusterException(
                     id + " was not " + past + "; the Docker engine says: "
