@@ -36,6 +36,22 @@ final class AccessProbe {
         }
     }
 
+    /** The other ids whose entries grant more than {@code allowed}. The lab has no password with which to try those. */
+    static List<String> othersWithMore(ZooKeeper owner, String path, List<String> known, int allowed)
+            throws KeeperException, InterruptedException {
+        try {
+            return owner.getACL(path, null).stream()
+                    .filter(entry -> (entry.getPerms() & ~allowed) != 0)
+                    .map(entry ->
+                            entry.getId().getScheme() + ":" + entry.getId().getId())
+                    .filter(id -> !known.contains(id))
+                    .toList();
+        } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
+            // The owner's own rights show this mistake.
+            return List.of();
+        }
+    }
+
     static boolean exists(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         try {
             return client.exists(path, false) != null;

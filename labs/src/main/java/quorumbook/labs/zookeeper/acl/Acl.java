@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import quorumbook.labs.Check;
@@ -31,6 +32,9 @@ public final class Acl extends Exercise {
     private static final Note<String> RIGHTS = Note.text("rights of ");
     /** The same subject. Absent if that user cannot read the znode. */
     private static final Note<String> VALUE = Note.text("value read by ");
+
+    /** The subject is a path. Absent if there is no such id. */
+    private static final Note<String> OTHER_ID = Note.text("another id with too many rights on ");
 
     private static final String PROBING = "three users try every right";
 
@@ -62,6 +66,10 @@ public final class Acl extends Exercise {
             ZooKeeper client = trial.client(trial.cluster().connectString());
             Optional.ofNullable(LOGINS.get(user))
                     .ifPresent(login -> client.addAuthInfo("digest", login.getBytes(UTF_8)));
+            if (user.equals(OPS)) {
+                noteOtherId(trial, client, vault, ZooDefs.Perms.READ);
+                noteOtherId(trial, client, vault + "/secret", 0);
+            }
             for (String path : List.of(vault, vault + "/secret", vault + "/public")) {
                 if (AccessProbe.exists(client, path)) {
                     trial.note(RIGHTS.of(user + " on " + path), AccessProbe.rights(client, path));
@@ -70,6 +78,13 @@ public final class Acl extends Exercise {
                 }
             }
         }
+    }
+
+    private static void noteOtherId(Trial trial, ZooKeeper ops, String path, int allowed) throws Exception {
+        List<String> known = List.of("digest:" + trial.given("opsid"), "digest:" + trial.given("appid"));
+        AccessProbe.othersWithMore(ops, path, known, allowed).stream()
+                .findFirst()
+                .ifPresent(id -> trial.note(OTHER_ID.of(path), id));
     }
 
     @Override
@@ -116,7 +131,12 @@ public final class Acl extends Exercise {
                 return failure.actual("{0}", spelled(rights));
             }
         }
-        return pass("ops, app and an anonymous client tried all five rights on {0}", path);
+        return evidence.phase(PROBING)
+                .find(OTHER_ID.of(path))
+                .<Verdict>map(id -> evidence.expected("on {0}, other users have only the rights of the table", path)
+                        .see("zk getAcl {0}", path)
+                        .actual("the entry for {0} grants more", id))
+                .orElse(pass("ops, app and an anonymous client tried all five rights on {0}", path));
     }
 
     private static List<String> spelled(String letters) {
