@@ -68,7 +68,7 @@ public final class HighWatermark extends Exercise {
     private static Verdict failover(Evidence evidence) {
         List<String> down = evidence.get(UnevenLogs.DOWN);
         if (!down.isEmpty()) {
-            return evidence.expected("you follow the steps in their order, and all brokers run in the end")
+            return evidence.expected("all brokers run again after the failover")
                     .see("/cluster")
                     .actual("not running: {0}", down);
         }
