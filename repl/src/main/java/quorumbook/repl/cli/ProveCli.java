@@ -19,6 +19,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.course.UnsupportedImports;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.AnswerFolder;
@@ -98,6 +99,10 @@ final class ProveCli implements Callable<Integer> {
         Book book = Quorumbook.book(spec);
         Recordings recordings = Recordings.of(places.home(), book.course());
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
+        book.course()
+                .map(UnsupportedImports::warnings)
+                .orElse(List.of())
+                .forEach(warning -> screen.show(Page.of(Span.warning(warning))));
         List<Answer> answers =
                 selected(
                                 book.course()
