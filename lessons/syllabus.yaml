@@ -1,6 +1,25 @@
 # The order of the lessons, and the only place where it is written. docs/courses.md describes the format.
 # A track is a folder beside this file; a lesson is a Markdown file in it: zookeeper/tree is zookeeper/tree.md.
 # Difficulty and minutes are estimates for a learner who has done the earlier lessons.
+
+# About four hours: the znode model, watches, elections and Kafka's durability.
+core:
+  - welcome/first-steps
+  - zookeeper/introduction
+  - zookeeper/tree
+  - zookeeper/node-kinds
+  - zookeeper/first-watch
+  - zookeeper/java-client
+  - zookeeper/one-shot-watches
+  - zookeeper/first-start
+  - zookeeper/later-election
+  - kafka/introduction
+  - kafka/first-client
+  - kafka/acks
+  - kafka/n-minus-one
+  - kafka/min-in-sync
+  - kafka/unclean-election
+
 tracks:
   - name: welcome
     title: Welcome

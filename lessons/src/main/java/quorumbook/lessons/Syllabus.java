@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * The order of the lessons; {@code syllabus.yaml} is the only place where it is written.
@@ -13,13 +14,21 @@ import java.util.OptionalInt;
  * @param javaLevel the release of Java that submissions are graded with
  * @param showsAnswers whether {@code /answer} is on
  * @param lines the line of the file that lists each lesson
+ * @param core the lessons of the short path through the course; empty if there is none
+ * @param newer lessons that leave an abbreviation to the older lesson that had it
  */
-public record Syllabus(List<Track> tracks, int javaLevel, boolean showsAnswers, Map<LessonId, Integer> lines) {
+public record Syllabus(
+        List<Track> tracks,
+        int javaLevel,
+        boolean showsAnswers,
+        Map<LessonId, Integer> lines,
+        Set<LessonId> core,
+        Set<LessonId> newer) {
     /** That of the sandbox's default image. */
     static final int USUAL_JAVA_LEVEL = 17;
 
     public Syllabus(List<Track> tracks) {
-        this(tracks, USUAL_JAVA_LEVEL, true, Map.of());
+        this(tracks, USUAL_JAVA_LEVEL, true, Map.of(), Set.of(), Set.of());
     }
 
     /** The lessons on one subject. A track that names no chapters has a single one without a title. */
@@ -58,6 +67,8 @@ public record Syllabus(List<Track> tracks, int javaLevel, boolean showsAnswers, 
     public Syllabus {
         tracks = List.copyOf(tracks);
         lines = Map.copyOf(lines);
+        core = Set.copyOf(core);
+        newer = Set.copyOf(newer);
         if (tracks.isEmpty()) {
             throw new LessonException(FILE + " lists no lesson; list at least one");
         }
@@ -107,7 +118,9 @@ public record Syllabus(List<Track> tracks, int javaLevel, boolean showsAnswers, 
         List<LessonId> begun = lessons.stream()
                 .filter(id -> id.toString().startsWith(text) || id.name().startsWith(text))
                 .toList();
-        return begun.size() == 1 ? Optional.of(begun.get(0)) : Optional.empty();
+        List<LessonId> older = begun.stream().filter(id -> !newer.contains(id)).toList();
+        List<LessonId> meant = older.isEmpty() ? begun : older;
+        return meant.size() == 1 ? Optional.of(meant.get(0)) : Optional.empty();
     }
 
     /** What to type for that lesson: its name, or its full id if the name would find a lesson of another track. */

@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -47,7 +49,8 @@ final class SyllabusReader {
     }
 
     private Syllabus syllabus(Node root) {
-        Map<String, Node> settings = mapping(root, "a syllabus", List.of("tracks", "answers", "java-level"));
+        Map<String, Node> settings =
+                mapping(root, "a syllabus", List.of("tracks", "answers", "java-level", "core", "newer"));
         List<Syllabus.Track> tracks =
                 list(settings.get("tracks")).stream().map(this::track).toList();
         int javaLevel = Optional.ofNullable(settings.get("java-level"))
@@ -57,7 +60,20 @@ final class SyllabusReader {
                 tracks,
                 javaLevel,
                 Optional.ofNullable(settings.get("answers")).map(this::flag).orElse(true),
-                lines);
+                lines,
+                listed(settings.get("core")),
+                listed(settings.get("newer")));
+    }
+
+    /** Full ids of lessons that the tracks list. */
+    private Set<LessonId> listed(@Nullable Node ids) {
+        return list(ids).stream()
+                .map(node -> LessonId.parse(text(node))
+                        .filter(lines::containsKey)
+                        .orElseThrow(() -> error(
+                                node.getStartMark(),
+                                "no track lists the lesson '%s'; write its full id, TRACK/NAME".formatted(text(node)))))
+                .collect(Collectors.toSet());
     }
 
     private Syllabus.Track track(Node node) {

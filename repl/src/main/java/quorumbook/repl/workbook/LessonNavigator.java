@@ -2,7 +2,9 @@ package quorumbook.repl.workbook;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
@@ -118,9 +120,8 @@ public final class LessonNavigator {
     public Optional<Page> nextLesson() {
         CourseOrderNotes notes =
                 new CourseOrderNotes(book.syllabus(), data.progress().standing());
-        return book.syllabus()
-                .next(current.id())
-                .map(next -> notes.onLeaving(current.id())
+        return nearestOnPath(book.syllabus()::next)
+                .map(next -> (followsCorePath() ? Page.empty() : notes.onLeaving(current.id()))
                         .then(notes.onEntering(next))
                         .then(visit(next, OptionalInt.empty())));
     }
@@ -129,7 +130,24 @@ public final class LessonNavigator {
     public Optional<Page> back() {
         return current.reading().turn(-1)
                 ? Optional.of(showStep())
-                : book.syllabus().previous(current.id()).map(id -> visit(id, OptionalInt.empty()));
+                : nearestOnPath(book.syllabus()::previous).map(id -> visit(id, OptionalInt.empty()));
+    }
+
+    private Optional<LessonId> nearestOnPath(Function<LessonId, Optional<LessonId>> neighbour) {
+        return Stream.iterate(neighbour.apply(current.id()), Optional::isPresent, id -> id.flatMap(neighbour))
+                .flatMap(Optional::stream)
+                .filter(id -> !followsCorePath() || book.syllabus().core().contains(id))
+                .findFirst();
+    }
+
+    /** Whether moving on leaves out the lessons that are not on the syllabus's core path. */
+    public boolean followsCorePath() {
+        return data.progress().standing().followsCorePath()
+                && !book.syllabus().core().isEmpty();
+    }
+
+    public void followCorePath(boolean follow) {
+        current.note("path", follow ? "core" : "all");
     }
 
     /** Starts the exercise again on a clean cluster, with the same values. */

@@ -13,6 +13,7 @@ public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private Optional<String> latest = Optional.empty();
+    private boolean followsCorePath;
 
     /** How far one lesson has come. */
     public record Lesson(int step, long seed, Mark mark, int tries, int hints) {
@@ -49,6 +50,10 @@ public final class Standing {
         return answersOpened.contains(id);
     }
 
+    boolean followsCorePath() {
+        return followsCorePath;
+    }
+
     /** When this happens: an entry of now, with no words. */
     static Journal.Entry entry(String kind, String lesson, String words) {
         return new Journal.Entry(Instant.now(), kind, lesson, words);
@@ -58,6 +63,9 @@ public final class Standing {
         Lesson was = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
         lessons.put(entry.lesson(), after(was, entry));
         latest = Optional.of(entry.lesson());
+        if (entry.kind().equals("path")) {
+            followsCorePath = entry.words().equals("core");
+        }
         if (entry.kind().equals("answer")) {
             answersOpened.add(entry.lesson());
         }

@@ -63,6 +63,25 @@ class CourseFolderTest {
     }
 
     @Test
+    void anImportFromOutsideTheKitWorksWithAWarning() throws IOException {
+        assertThat(UnsupportedImports.warnings(open().course().orElseThrow())).isEmpty();
+
+        replace(OPENING, "import java.util.List;", "import java.util.List;\nimport quorumbook.repl.course.Book;");
+
+        assertThat(UnsupportedImports.warnings(open().course().orElseThrow()))
+                .singleElement()
+                .asString()
+                .contains("Opening.java:", "quorumbook.repl.course.Book");
+    }
+
+    @Test
+    void aCorePathNamesOnlyListedLessons() throws IOException {
+        replace("syllabus.yaml", "answers: true", "core: [shop/closing]");
+
+        assertThatThrownBy(this::open).hasMessageContaining("syllabus.yaml:").hasMessageContaining("shop/closing");
+    }
+
+    @Test
     void canTurnAnswersOff() throws IOException {
         replace("syllabus.yaml", "answers: true", "answers: off");
 

@@ -9,6 +9,7 @@ import quorumbook.repl.input.Language;
 /** Every prompt command, with where it may run. A {@link CommandHandler} runs it; {@code help/NAME.md} may say more. */
 public enum Command {
     LESSONS("/lessons [TRACK]", "list the lessons and what you have solved", Group.READING, Scope.PROMPT),
+    CORE("/core [off]", "follow the short path through the course", Group.READING, Scope.LESSON),
     NEXT("/next", "go to the next part or lesson", Group.READING, Scope.LESSON),
     BACK("/back", "go to the previous part or lesson", Group.READING, Scope.PROMPT),
     GOTO("/goto LESSON [PART]", "open a lesson: /goto tree", Group.READING, Scope.PROMPT),
@@ -177,7 +178,7 @@ public enum Command {
     /** A new command must not take over an abbreviation: {@code /j} stays {@code /java}, although there is a /join. */
     private int generation() {
         return switch (this) {
-            case TASK, SEARCH, RESTORE -> 2;
+            case CORE, TASK, SEARCH, RESTORE -> 2;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

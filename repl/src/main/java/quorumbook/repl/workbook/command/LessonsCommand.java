@@ -51,16 +51,18 @@ final class LessonsCommand implements CommandHandler<Workbook> {
                 .line(Span.faint(Message.of(
                         "You are in {0}. /goto NAME opens a lesson.",
                         workbook.lesson().id())))
-                .done());
+                .done()
+                .then(CoreCommand.legend(workbook)));
     }
 
-    private static List<Span> row(Workbook workbook, Syllabus.Entry entry) {
+    static List<Span> row(Workbook workbook, Syllabus.Entry entry) {
         String name = workbook.book().syllabus().shortName(entry.id());
         return List.of(
                 Marks.of(workbook.standing().lesson(entry.id().toString())),
                 workbook.lesson().id().equals(entry.id()) ? Span.strong(name) : Span.code(name),
                 Span.plain(workbook.book().title(entry.id())),
                 Span.faint(entry.difficulty().map(Difficulty::word).orElse("")),
-                Span.faint(entry.minutes().isPresent() ? entry.minutes().getAsInt() + " min" : ""));
+                Span.faint(entry.minutes().isPresent() ? entry.minutes().getAsInt() + " min" : ""),
+                Span.strong(workbook.book().syllabus().core().contains(entry.id()) ? "*" : ""));
     }
 }

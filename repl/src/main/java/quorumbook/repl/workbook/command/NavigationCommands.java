@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.command;
 
+import java.util.Optional;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Page;
@@ -14,7 +15,15 @@ final class NavigationCommands {
     static Reply next(Workbook workbook) {
         return Reply.done(workbook.navigator()
                 .next()
+                .or(() -> endOfCorePath(workbook))
                 .orElse(Page.of(Span.good("That was the last lesson. /lessons shows which ones you have solved."))));
+    }
+
+    private static Optional<Page> endOfCorePath(Workbook workbook) {
+        return workbook.navigator().followsCorePath()
+                ? Optional.of(Page.of(
+                        Span.good("The core path ends here. After /core off, /next continues with the other lessons.")))
+                : Optional.empty();
     }
 
     static Reply back(Workbook workbook) {
@@ -35,6 +44,7 @@ final class NavigationCommands {
         workbook.lesson().note("skipped", "");
         return Reply.done(workbook.navigator()
                 .nextLesson()
+                .or(() -> endOfCorePath(workbook))
                 .orElse(Page.of(Span.plain("Skipped. That was the last lesson; /lessons shows them all."))));
     }
 

@@ -15,7 +15,7 @@ class CommandScopeTest extends AtThePrompt {
             List.of("predict await start stop kill restart pause resume isolate rejoin wipe java".split(" "));
     private static final List<String> ALSO_IN_A_SUBMISSION = List.of("check", "cluster", "logs", "help", "exit");
     private static final List<String> NOT_IN_THE_PLAYGROUND =
-            List.of("check hint answer predict watch save submit skip next task restore".split(" "));
+            List.of("check hint answer predict watch save submit skip next task restore core".split(" "));
 
     @ParameterizedTest
     @EnumSource

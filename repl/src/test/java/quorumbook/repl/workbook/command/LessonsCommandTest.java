@@ -24,14 +24,17 @@ class LessonsCommandTest extends AtThePrompt {
         assertThat(String.join("\n", at80Columns("/lessons")))
                 .startsWith("Welcome\nopened ")
                 .contains("\n\nZooKeeper: The tree\n")
-                .containsPattern("\n\nKafka: Durability\nnew +acks +What an ack means +medium +30 min\n")
-                .endsWith("You are in welcome/first-steps. /goto NAME opens a lesson.");
+                .containsPattern("\n\nKafka: Durability\nnew +acks +What an ack means +medium +30 min +\\*\n")
+                .contains("You are in welcome/first-steps. /goto NAME opens a lesson.");
     }
 
     @Test
     void eachLessonTakesOneRowAt80ColumnsAndAllChaptersLineUp() {
         List<String> rows = at80Columns("/lessons");
-        List<String> lessons = rows.stream().filter(row -> row.endsWith(" min")).toList();
+        List<String> lessons = rows.stream()
+                .map(row -> row.replaceFirst(" +\\*$", ""))
+                .filter(row -> row.endsWith(" min"))
+                .toList();
 
         assertThat(rows)
                 .as("a wrapped title; shorten it, or the longest name of a lesson")
