@@ -3,11 +3,12 @@ package quorumbook.repl.input;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.input.CommandWords.Quoting;
 import quorumbook.repl.input.CommandWords.Word;
 
-/** Gives a command plain quotes and spaces, and removes a comment and a semicolon from the end of a tool's command. */
+/** Gives a command plain punctuation, and removes a comment and a semicolon from the end of a tool's command. */
 final class CommandNormalizer {
     /** Nobody types a longer command, and the search for closing quotes is quadratic. */
     private static final int LONGEST = 16 << 10;
@@ -19,6 +20,14 @@ final class CommandNormalizer {
     private static final Pattern ACL = Pattern.compile("\\w+:.*:\\w*;?|\\$\\{?\\w+}?;?");
     private static final Pattern TAKES_ARGUMENT = Pattern.compile("-.*|\\|?grep|<|>>?");
     private static final Pattern KAFKA_TOOL = Pattern.compile("(?:.*\\|)?" + Language.KAFKA_TOOL);
+
+    /** A line continuation, the dashes, the option's name, and its value. */
+    private static final Pattern OPTION = Pattern.compile(
+            "(\\\\\n|)[-" + Typography.DASHES + "]{1,2}([A-Za-z][-\\w." + Typography.DASHES + "]*+)([=;；\\\\].*|)",
+            Pattern.DOTALL);
+
+    private static final Pattern ZK_OPTION = Pattern.compile("[A-Za-z]|server|add|remove|file|members");
+    private static final Pattern ADDRESSES = Pattern.compile("[\\w.-]++：\\d{4,5}(?:[,，][\\w.,，:：-]++)?");
 
     private final List<Word> words;
     private final Consumer<Correction> corrections;
@@ -43,12 +52,15 @@ final class CommandNormalizer {
         }
         CommandNormalizer line =
                 new CommandNormalizer(command, language == Language.ZK ? Quoting.ZK_CLI : Quoting.SHELL, corrections);
+        line.correctDashes(language);
         if (language == Language.ZK) {
             line.findValue();
+            line.correctPaths();
             line.removeComment(0);
             line.removeSemicolon();
         } else if (language == Language.KAFKA || language == Language.ZK_SERVER) {
             line.removeComment(line.tool());
+            line.correctAddressesAndPipes();
         }
         return line.text();
     }
@@ -66,6 +78,64 @@ final class CommandNormalizer {
             }
         }
         return 0;
+    }
+
+    /** Word processors turn both {@code -} and {@code --} into a long dash, so the tool decides which one it was. */
+    private void correctDashes(Language language) {
+        int tool = language == Language.ZK ? 0 : tool();
+        boolean isZk = language == Language.ZK || (language == Language.SHELL && tool == 0);
+        boolean isSet = isZk && (word(0).equals("set") || word(1).equals("set"));
+        boolean inFilter = false;
+        for (int index = tool + 1; index < words.size(); index++) {
+            inFilter |= word(index).startsWith("|") || word(index).equals("｜");
+            Matcher option = OPTION.matcher(word(index));
+            if (!option.matches() || isAscii(word(index).substring(0, option.end(2)))) {
+                continue;
+            }
+            String name = Typography.withPlainDashes(option.group(2));
+            boolean isData = (isSet && index == words.size() - 1)
+                    || (isZk && !inFilter && !ZK_OPTION.matcher(name).matches());
+            if (!isData) {
+                correct(
+                        index,
+                        option.group(1)
+                                + (isZk || inFilter || name.length() == 1 ? "-" : "--")
+                                + name
+                                + option.group(3));
+            }
+        }
+    }
+
+    /** A path that begins with a plain slash is valid as it is. */
+    private void correctPaths() {
+        for (int index = 1;
+                index < words.size() && index != value && !word(index).startsWith("/");
+                index++) {
+            if (word(index).startsWith("、") || word(index).startsWith("／")) {
+                correct(index, word(index).replaceAll("[、／]", "/"));
+                return;
+            }
+        }
+    }
+
+    private void correctAddressesAndPipes() {
+        for (int index = tool() + 1; index < words.size(); index++) {
+            if (word(index).equals("｜") && index + 1 < words.size()) {
+                correct(index, "|");
+            } else if (word(index - 1).startsWith("--b")
+                    && ADDRESSES.matcher(word(index)).matches()) {
+                correct(index, word(index).replace('：', ':').replace('，', ','));
+            }
+        }
+    }
+
+    private void correct(int index, String text) {
+        words.set(index, new Word(words.get(index).gap(), text, words.get(index).corrections()));
+        corrections.accept(Correction.PUNCTUATION);
+    }
+
+    private static boolean isAscii(String text) {
+        return text.chars().allMatch(each -> each <= '~');
     }
 
     private void findValue() {
@@ -134,18 +204,18 @@ final class CommandNormalizer {
                         && !OPTION_OR_OPERATOR.matcher(next).matches());
     }
 
-    /** It stays if it is the whole value, or one of several in the value, as in {@code a=1;b=2;}. */
+    /** It stays if it is the whole value, one of several as in {@code a=1;b=2;}, or the punctuation of a Chinese value. */
     private void removeSemicolon() {
         int last = words.size() - (word(words.size() - 1).isEmpty() ? 2 : 1);
         String text = word(last);
-        if (!text.endsWith(";")) {
+        if (!text.endsWith(";") && !text.endsWith("；")) {
             return;
         }
         String rest = text.substring(0, text.length() - 1);
         boolean isQuoted = Typography.isQuote(text.charAt(0));
         boolean isData = isQuoted
                 ? rest.length() < 2 || !rest.endsWith(text.substring(0, 1))
-                : rest.contains(";") || (last == value && rest.isEmpty());
+                : rest.contains(";") || (last == value && (rest.isEmpty() || (text.endsWith("；") && !isAscii(rest))));
         if (!isData) {
             Word word = words.get(last);
             words.set(last, new Word(word.gap(), rest, word.corrections()));

@@ -118,7 +118,7 @@ final class CommandWords {
     private boolean endsWord(int offset) {
         return offset == line.length()
                 || Typography.isSpace(line.charAt(offset))
-                || ";|".indexOf(line.charAt(offset)) >= 0;
+                || ";；|".indexOf(line.charAt(offset)) >= 0;
     }
 
     private void copyTo(int end) {

@@ -4,6 +4,7 @@ package quorumbook.repl.input;
 public enum Correction {
     QUOTES("word-processor quotes", "they are read as plain quotes"),
     SPACES("no-break, full-width or other special spaces", "they are read as plain spaces"),
+    PUNCTUATION("full-width punctuation or long dashes", "they are read as plain punctuation"),
     PROMPTS("pasted prompts", "they are ignored"),
     OUTPUT("lines that look like the output of a command", "they are not run"),
     COMMENTS("comments on command lines", "they are ignored"),

@@ -3,8 +3,8 @@ package quorumbook.repl.input;
 import java.util.function.Consumer;
 
 /**
- * Replaces word-processor quotes and special spaces in Java, line by line. It changes only characters that javac rejects:
- * the contents of literals, text blocks and comments stay as they are.
+ * Replaces word-processor quotes, full-width punctuation and special spaces in Java, line by line. It changes only
+ * characters that javac rejects: the contents of literals, text blocks and comments stay as they are.
  */
 final class JavaNormalizer {
     private static final int TEXT_BLOCK_QUOTES = 3;
@@ -61,7 +61,7 @@ final class JavaNormalizer {
 
     /** Each of these methods writes some characters, and returns the offset after them. */
     private int inCode(String line, int at) {
-        char next = line.charAt(at);
+        char next = Typography.plainPunctuation(line.charAt(at));
         if (line.startsWith("//", at)) {
             return copy(line, at, line.length());
         }
@@ -88,7 +88,11 @@ final class JavaNormalizer {
             return literal(line, at);
         }
         brackets = Math.max(0, brackets + ("({[".indexOf(next) >= 0 ? 1 : ")}]".indexOf(next) >= 0 ? -1 : 0));
-        return copy(line, at, at + 1);
+        if (next != line.charAt(at)) {
+            corrections.accept(Correction.PUNCTUATION);
+        }
+        out.append(next);
+        return at + 1;
     }
 
     private int inComment(String line, int at) {

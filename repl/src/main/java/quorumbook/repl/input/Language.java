@@ -19,7 +19,8 @@ public enum Language {
     static final String KAFKA_TOOL =
             FOLDERS + "kafka-(?!(?:server-start|server-stop|storage)\\b)[a-z-]*(?:\\.sh|\\.bat)?(?=\\s|$)";
 
-    private static final Pattern KAFKA_LINE = Pattern.compile("(?:(?:echo|cat)\\s.*\\|\\s*)?" + KAFKA_TOOL);
+    private static final Pattern KAFKA_LINE =
+            Pattern.compile("(?:(?:(?:echo|cat)\\s|(?:seq|printf)\\s++(?![=+.(])).*\\|\\s*)?" + KAFKA_TOOL);
     private static final Pattern ZK_LINE = Pattern.compile("zk\\s+(?:(?!instanceof\\b)[A-Za-z]|-server\\s)");
     private static final Pattern COMMAND_LINE = Pattern.compile("/(?:[^/*]|$)");
 

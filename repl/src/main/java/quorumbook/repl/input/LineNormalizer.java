@@ -19,6 +19,9 @@ final class LineNormalizer {
             Pattern.compile("\\s*(?:[.+?:{]|&&|\\|\\||(?:else|catch|finally|throws)\\b)");
     private static final Pattern PRODUCER_RECORD = Pattern.compile(">(?!\\s+" + Language.KAFKA_TOOL + ").*");
 
+    /** The slash key gives these in a Chinese input method. */
+    private static final Pattern COMMAND_WITH_OTHER_SLASH = Pattern.compile(" *[、／][a-z]+(?: .*)?");
+
     /** What a line without a prompt may be the output of. */
     private enum Output {
         NONE,
@@ -65,7 +68,7 @@ final class LineNormalizer {
             return java.normalize(continuation());
         }
         String line = lines.get(taken++);
-        String plain = Typography.withPlainSpaces(line);
+        String plain = Typography.withPlainDashes(Typography.withPlainSpaces(line));
         int typedFrom = Math.max(continuationPrompt(plain), prompt(plain));
         if (typedFrom > 0) {
             note(Correction.PROMPTS);
@@ -99,7 +102,10 @@ final class LineNormalizer {
             promptNames.add(name);
         }
         boolean isPrompt = name.isEmpty()
-                ? !isInJava && followsShellPrompt(typed)
+                ? !isInJava
+                        && (followsShellPrompt(typed)
+                                || (plain.startsWith("[zk")
+                                        && ShellLines.unlessVariable(typed).isPresent()))
                 : promptNames.contains(name) && !(isInJava && plain.startsWith(" "));
         return isPrompt ? found.get().end() : 0;
     }
@@ -127,6 +133,10 @@ final class LineNormalizer {
     }
 
     private String input(String line, String plain) {
+        if (!java.isInBrackets() && COMMAND_WITH_OTHER_SLASH.matcher(plain).matches()) {
+            note(Correction.PUNCTUATION);
+            return input(line.replaceFirst("[、／]", "/"), plain.replaceFirst("[、／]", "/"));
+        }
         Language language = Language.of(plain);
         boolean isTool = language == Language.ZK || language == Language.KAFKA;
         if (!java.isInBrackets() && plain.stripLeading().startsWith("#")) {

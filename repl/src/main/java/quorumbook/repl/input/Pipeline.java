@@ -31,6 +31,14 @@ public record Pipeline(
 
     public record OutputFile(String name, boolean append) {}
 
+    /** The line without its final {@code &}, if it has one. In {@code key.separator=&} that is data. */
+    public static Optional<String> inBackground(String typed) {
+        return typed.matches("(?s).*[^=&\\\\]&")
+                        && ShellCommand.of(typed).input().isEmpty()
+                ? Optional.of(typed.substring(0, typed.length() - 1).strip())
+                : Optional.empty();
+    }
+
     /**
      * @param expand replaces variables; it is applied after the split, so that a value is never taken for an operator
      * @throws IllegalArgumentException for any other shell syntax; the message is for the learner
@@ -79,7 +87,7 @@ public record Pipeline(
         if (parts.size() < 2
                 || !parts.get(1).operator().equals("|")
                 || Language.of(parts.get(1).text()) != Language.KAFKA) {
-            throw unsupported("Only echo or cat can come before a tool");
+            throw unsupported("Only echo, printf, seq or cat can come before a tool");
         }
         String tool = parts.get(1).text();
         List<String> arguments = source.subList(1, source.size());
@@ -87,14 +95,13 @@ public record Pipeline(
             return new Pipeline(
                     tool, Optional.empty(), Optional.of(file("cat", arguments)), List.of(), Optional.empty());
         }
-        List<String> options =
-                arguments.stream().takeWhile(word -> word.matches("-[en]+")).toList();
-        String text = String.join(" ", arguments.subList(options.size(), arguments.size()));
-        if (options.stream().anyMatch(option -> option.contains("e"))) {
-            text = text.translateEscapes();
-        }
+
         return new Pipeline(
-                tool, Optional.of((text + "\n").lines().toList()), Optional.empty(), List.of(), Optional.empty());
+                tool,
+                Optional.of(GeneratedInput.of(source.get(0), arguments)),
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
     }
 
     private Pipeline with(Part part) {

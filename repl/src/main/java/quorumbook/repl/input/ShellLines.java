@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import quorumbook.labs.kit.Message;
 
 /** Recognises lines that tutorials show for a shell or for zkCli. They are never compiled, and no shell runs them. */
 public final class ShellLines {
@@ -35,12 +36,55 @@ public final class ShellLines {
     private static final String OTHER_PROGRAMS =
             "sudo|export|source|grep|head|tail|ps|jps|kill|netstat|curl|wget|docker(?:-compose)?|mvn|java|apt(?:-get)?|brew|clear";
 
+    private static final String ZK_COMMANDS_WITHOUT_PATH =
+            "addauth\\s+\\w+\\s+[^\\s=(].*|printwatches\\s+o(?:n|ff)|redo\\s+\\d+"
+                    + "|connect\\s+[\\w.-]+:\\d\\S*|reconfig\\s+-(?:s|v|add|remove|file|members)\\s.*";
+
+    private static final Pattern ZK_COMMAND_OR_JAVA =
+            Pattern.compile("whoami|version|history|close|connect|printwatches|getEphemerals|config(?:\\s+-[cws]){0,3}"
+                    + "|conf|cons|crst|dirs|dump|envi|isro|mntr|ruok|srst|srvr|stat|wch[cps]");
+
+    /** These are also likely names of variables, so they count only before an argument that cannot continue Java. */
+    private static final String PROGRAMS_WITH_ARGUMENT =
+            "(?:more|seq|man|which|find|tree|watch|sleep|sort|diff|unzip|ssh|git|gradle|python3?|pip3?|bash|sh|nohup|yum)"
+                    + "\\s+(?!instanceof\\b|.*[;{(=])(?:[\\w\"'~$]|\\.{1,2}/|/\\w+/|-\\w+\\s+\\w).*";
+
+    private static final String GAP = "(?:\\s++(?:\\\\\n\\s*+)?)";
+    private static final String EXEC_OPTIONS =
+            "(?:" + GAP + "(?:(?:-[uewncfp]|--(?:user|env|workdir|namespace|container))\\s++|(?=-))\\S++){0,12}+";
+
+    /** The groups are what feeds the command, and the command in the container. */
+    private static final String CONTAINER_EXEC = "((?:echo|cat|seq|printf)\\s[^|]*+\\|\\s*+|)(?:sudo\\s+)?"
+            + "(?:(?:docker|podman)(?:[- ]compose| container)?|kubectl)" + EXEC_OPTIONS + GAP + "exec" + EXEC_OPTIONS
+            + GAP + "\\S++" + EXEC_OPTIONS + GAP + "(.+)";
+
+    private static final Pattern SHELL_WITH_COMMAND =
+            Pattern.compile("(?:/bin/)?(?:ba)?sh\\s+-c" + GAP + "([\"'])(.*)\\1", Pattern.DOTALL);
+
     private static final List<Rule> RULES = List.of(
-            rule("(?:\\$|\\[zk: [^]]*])\\s+(?!=)(.*)|>\\s+(" + Language.KAFKA_TOOL + ".*)", ShellLines::withoutPrompt),
+            rule(
+                    "(?:\\$|\\[zk(?:shell)?: [^]]*])\\s+(?!=)(.*)|>\\s+(" + Language.KAFKA_TOOL + ".*)",
+                    ShellLines::withoutPrompt),
             rule(
                     "(?!.*;$)(?:" + ZK_COMMANDS
                             + ")(?:\\s+-[A-Za-z](?:\\s+\\w+)?){0,5}\\s+(?:/(?![/*=]|\\s+[\\d(])|\\$\\{?[a-z]).*",
                     line -> run("zk " + line.group())),
+            rule(ZK_COMMANDS_WITHOUT_PATH, line -> run("zk " + line.group())),
+            rule(CONTAINER_EXEC, ShellLines::withoutContainer),
+            rule("kill\\s+(?:-\\w+\\s+)?%(\\d+)", line -> run("/jobs stop " + line.group(1))),
+            rule(
+                    "(?:kcat|kafkacat)" + NOT_JAVA + ".+",
+                    line -> explain("There is no kcat here. Use kafka-console-producer or kafka-console-consumer.")),
+            rule(
+                    "[A-Z][A-Z_\\d]*=\"?(?:\\$\\(|`).*kafka-storage.*(?<!;)",
+                    line -> explain("The brokers here are already formatted; /start kafka1 starts one.")),
+            rule(
+                    "[A-Z][A-Z_\\d]*=(?:\"?(?:\\$\\(|`).*|/\\w.*|(?:\"[^\"]*\"|[^\\s\"]+)\\s+" + Language.KAFKA_TOOL
+                            + ".*)(?<!;)",
+                    line -> explain("This prompt is not a shell. Declare String name = \"value\", then use $name.")),
+            rule(
+                    "for\\s+\\w+\\s+in\\s.*|while\\s+(?:true|:|read\\b)[^;]*;\\s*do\\b.*",
+                    line -> explain("There are no shell loops here. Use Java, or seq 10 | kafka-console-producer.")),
             rule(SCRIPT + "zkCli" + EXTENSION + "?(?:\\s+-server\\s+(\\S+))?(?:\\s+([a-z].*))?", ShellLines::zkCli),
             rule(SCRIPT + "zookeeper-shell" + EXTENSION + "?(?:\\s+(\\S+))?(?:\\s+([a-z].*))?", ShellLines::zkCli),
             rule(SCRIPT + "zkCli" + EXTENSION + ".*", line -> explainZk()),
@@ -61,6 +105,13 @@ public final class ShellLines {
                     line -> fourLetterWord(line.group(1))),
             rule("(?:nc|telnet)" + NOT_JAVA + ".+", line -> explain(NO_SHELL + "Type zk srvr for a four-letter word.")),
             rule("help|\\?", line -> run("/help")),
+            rule(
+                    "[a-z]\\w*+\\s[^=(/\"]*\\|\\s*" + Language.KAFKA_TOOL + "\\s+--.*",
+                    line -> explain("Only echo, printf, seq or cat can come before a tool.")),
+            rule(
+                    PROGRAMS_WITH_ARGUMENT + "|(?:kubectl|podman|helm|confluent|jq|awk|sed|lsof|pkill|javac)" + NOT_JAVA
+                            + ".+",
+                    line -> explain(NO_SHELL + "Use another terminal; /help lists what works here.")),
             rule("quit|exit|:q", line -> explain("Type /exit to leave.")),
             rule(
                     "(?:" + FILE_PROGRAMS + ")" + NOT_JAVA + ".*",
@@ -92,9 +143,41 @@ public final class ShellLines {
 
     /** For a line that {@link Language#of} calls {@code SHELL}, with the lines that continue it. */
     public static Translation of(String input) {
+        String first = input.strip().lines().findFirst().orElse("");
         return translate(input)
-                .or(() -> translate(input.strip().lines().findFirst().orElse("")))
+                .or(() -> translate(first)
+                        .map(found -> withHereDocument(found, input.strip().substring(first.length()))))
                 .orElseThrow();
+    }
+
+    private static Translation withHereDocument(Translation firstLine, String below) {
+        return new Translation(
+                firstLine.message(),
+                firstLine.equivalent().map(line -> Language.of(line) == Language.KAFKA ? line + below : line));
+    }
+
+    /** For a line such as {@code whoami}, which is Java if its first word names a variable. */
+    public static Optional<Translation> unlessVariable(String input) {
+        String text = input.strip();
+        if (text.equals("jobs")) {
+            return Optional.of(run("/jobs"));
+        }
+        return ZK_COMMAND_OR_JAVA.matcher(text).matches() ? Optional.of(run("zk " + text)) : Optional.empty();
+    }
+
+    private static Translation withoutContainer(Matcher line) {
+        Matcher shell = SHELL_WITH_COMMAND.matcher(line.group(2));
+        String command = line.group(1) + (shell.matches() ? shell.group(2) : line.group(2));
+        Translation noTool = explain("The tools run here without a container: type zk ls / or kafka-topics --list.");
+        // Each level of nesting would double the work.
+        if (command.matches("(?s).*\\sexec\\s.*") && !command.matches("(?s)" + Language.KAFKA_TOOL + ".*")) {
+            return noTool;
+        }
+        return switch (Language.of(command)) {
+            case KAFKA, ZK_SERVER -> run(command);
+            case SHELL -> of(command);
+            default -> noTool;
+        };
     }
 
     private static Rule rule(String pattern, Function<Matcher, Translation> translation) {
@@ -102,7 +185,7 @@ public final class ShellLines {
     }
 
     private static Translation run(String equivalent) {
-        return new Translation("Running this as: " + equivalent, Optional.of(equivalent));
+        return new Translation(Message.of("Running this as: {0}", equivalent), Optional.of(equivalent));
     }
 
     private static Translation explain(String message) {

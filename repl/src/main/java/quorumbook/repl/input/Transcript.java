@@ -14,8 +14,14 @@ final class Transcript {
      */
     record Prompt(String name, int end) {}
 
-    private static final Pattern PROMPT = Pattern.compile(" *+(?:([a-z][a-z0-9-]*+)>|[$%]|\\[zk: [^]]*+]"
-            + "|\\[?[\\w.-]++@[\\w.-]++[: ][^$#%]{0,200}+[$#%]|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>)(?: ++|$)");
+    /** As in containers: {@code bash-5.1$}, {@code 3f2a:/opt$}, {@code /opt/kafka #}. {@code /await #} begins a comment. */
+    private static final String PROMPT_WITHOUT_USER =
+            "(?:ba)?sh-[\\d.]++[$#]|(?:I have no name!@)?[\\w.-]++:[/~][\\w./-]*+ ?[$#]"
+                    + "|(?:/|(?:~|/(?:opt|usr|home|bin|etc|var|tmp|data|kafka|apache|zookeeper))[\\w./-]*+) [$#]";
+
+    private static final Pattern PROMPT =
+            Pattern.compile(" *+(?:([a-z][a-z0-9-]*+)>|[$%]|\\[zk(?:shell)?: [^]]*+]|" + PROMPT_WITHOUT_USER
+                    + "|\\[?[\\w.-]++@[\\w.-]++[: ][^$#%]{0,200}+[$#%]|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>)(?: ++|$)");
     private static final Pattern CONTINUATION_PROMPT = Pattern.compile(" *+\\.\\.\\.>(?: |$)");
 
     private static final String KEYWORD =

@@ -1,12 +1,37 @@
 package quorumbook.repl.input;
 
-/** The characters that word processors, web pages and input methods put in place of ASCII quotes and spaces. */
+/** The characters that word processors, web pages and input methods put in place of ASCII punctuation and spaces. */
 final class Typography {
     private static final String DOUBLE_QUOTES = "“”„‟＂";
     private static final String SINGLE_QUOTES = "‘’‚‛＇";
     private static final String ZERO_WIDTH = "\u200B\u2060\uFEFF";
 
+    static final String DASHES = "‐‑‒–—―−－";
+
+    /** What a Chinese input method writes for the keys in {@link #KEYS}. */
+    private static final String CHINESE = "。、【】《》";
+
+    private static final String KEYS = "./[]<>";
+
     private Typography() {}
+
+    /** The ASCII punctuation that the character stands for, or else the character itself. Quotes stay. */
+    static char plainPunctuation(char c) {
+        if (c >= '！' && c <= '～' && !Character.isJavaIdentifierPart(c) && !isQuote(c)) {
+            return (char) (c - '！' + '!');
+        }
+        int key = CHINESE.indexOf(c);
+        return key >= 0 ? KEYS.charAt(key) : DASHES.indexOf(c) >= 0 ? '-' : c;
+    }
+
+    /** Also in quotes. The length stays the same. */
+    static String withPlainDashes(String text) {
+        String plain = text;
+        for (int at = 0; at < DASHES.length(); at++) {
+            plain = plain.replace(DASHES.charAt(at), '-');
+        }
+        return plain;
+    }
 
     /** The ASCII quote that the character stands for, or else the character itself. */
     static char plainQuote(char c) {

@@ -39,6 +39,24 @@ class NormalizedTextTest {
             zk ls / // all                          ~ zk ls /
             create /a b // c                        ~ create /a b
             zk ls /;                                ~ zk ls /
+            f（"苹果，梨：" + a。b【2】，5）； // ，             ~ f("苹果，梨：" + a.b[2],5); // ，
+            List《String》 名１ ＝ f(a – 1)              ~ List<String> 名１ = f(a - 1)
+            zk create /pantry；                      ~ zk create /pantry
+            zk set 、a、b “c”；                        ~ zk set /a/b "c"
+            、cluster –watch                         ~ /cluster --watch
+            create –e /a —dash                      ~ create -e /a —dash
+            zk set –v 1 /a –v                       ~ zk set -v 1 /a –v
+            zk_set /a 你好；                           ~ zk set /a 你好；
+            kafka-x –partitions 4 ——a–b=c–d "–e"    ~ kafka-x --partitions 4 --a-b=c–d "–e"
+            echo –a | kafka-x -–list ｜ grep –iv b   ~ echo –a | kafka-x --list | grep -iv b
+            kafka-x --broker-list localhost：9092    ~ kafka-x --broker-list localhost:9092
+            docker exec b kafka-x –list             ~ docker exec b kafka-x --list
+            [zkshell: 0] create /a b¶Created /a     ~ create /a b
+            [zkshell: 1] whoami¶ip: 127.0.0.1       ~ whoami
+            bash-5.1# kafka-x --list                ~ kafka-x --list
+            3f2a:/opt/kafka$ kafka-x --list         ~ kafka-x --list
+            /opt/kafka/bin $ ./kafka-x.sh           ~ ./kafka-x.sh
+            I have no name!@3f2a:/$ kafka-x.sh      ~ kafka-x.sh
             zk ls /¶# it's done {                   ~ zk ls /
             kafka-topics --list // all              ~ kafka-topics --list
             kafka-topics \\¶  --topic_“b” // c      ~ kafka-topics \\¶  --topic "b"

@@ -2,6 +2,7 @@ package quorumbook.repl.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,15 @@ class ShellLinesTest {
             service zookeeper status                 ~ /cluster
             echo ruok | nc localhost 2181            ~ zk ruok
             help                                     ~ /help
+            addauth digest keeper:sesame             ~ zk addauth digest keeper:sesame
+            printwatches off                         ~ zk printwatches off
+            kill %2                                  ~ /jobs stop 2
+            docker exec -it kafka-a kafka-x.sh --b   ~ kafka-x.sh --b
+            docker compose exec -u me b /bin/kafka-x ~ /bin/kafka-x
+            kubectl -n a exec b -c c -- kafka-x      ~ kafka-x
+            docker exec b sh -c "seq 3 | kafka-x"    ~ seq 3 | kafka-x
+            echo a | docker exec -i b kafka-x        ~ echo a | kafka-x
+            sudo docker exec zoo zkCli.sh ls /       ~ zk ls /
             """)
     void anUnambiguousLineRunsAsItsEquivalent(String line, String equivalent) {
         assertThat(Language.of(line)).isEqualTo(Language.SHELL);
@@ -35,6 +45,13 @@ class ShellLinesTest {
             cd $folder                            ~ Files.writeString
             echo 2 > $folder/zk2/data/myid        ~ Files.writeString
             docker compose up                     ~ not a shell
+            docker exec -it b /bin/bash              ~ without a container
+            kcat -b localhost:9092 -L                ~ kafka-console-consumer
+            more test.sink.txt                       ~ not a shell
+            ID="$(bin/kafka-storage.sh random-uuid)" ~ already formatted
+            NOW=$(date)                              ~ String name
+            for i in 1 2; do echo $i; done           ~ seq 10
+            yes | kafka-x --topic a                  ~ before a tool
             """)
     void anyOtherLineIsAnsweredWithWhatToType(String line, String advice) {
         assertThat(ShellLines.of(line).equivalent()).isEmpty();
@@ -49,6 +66,13 @@ class ShellLinesTest {
             strings = {
                 "set.add(1)",
                 "cat = 3",
+                "more",
+                "more -1",
+                "tree instanceof Object",
+                "seq = 3",
+                "sleep (5)",
+                "A=\"$(b)\";",
+                "version",
                 "get / 2",
                 "stat.getVersion()",
                 "head instanceof String",
@@ -74,5 +98,13 @@ class ShellLinesTest {
             })
     void aKafkaToolIsFoundUnderAnyPath(String line) {
         assertThat(Language.of(line)).isEqualTo(Language.KAFKA);
+    }
+
+    @Test
+    void aCommandInAContainerKeepsItsContinuationAndALongHereDocument() {
+        String tool = "kafka-x \\\n --topic a <<END\n" + "record\n".repeat(1000) + "END";
+
+        assertThat(ShellLines.of("docker exec -i b " + tool).equivalent()).contains(tool);
+        assertThat(ShellLines.of("docker exec b \\\n  kafka-x").equivalent()).contains("kafka-x");
     }
 }
