@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Does what the other side tells it, one command after the other. */
@@ -42,7 +43,8 @@ final class Commands {
             Op op = Op.values()[in.readByte()];
             return switch (op) {
                 case LOAD -> load(in);
-                case INVOKE -> invoke(Text.read(in), Text.read(in));
+                case INVOKE -> perform(new SnippetTask(call(Text.read(in), Text.read(in))));
+                case INVOKE_PROGRAM -> perform(new ProgramTask(call(Text.read(in), Text.read(in))));
                 case VALUE -> value(Text.read(in), Text.read(in));
                 case RUN -> runTool(Text.read(in), texts(in));
                 case CONNECT -> connect(in);
@@ -93,11 +95,10 @@ final class Commands {
         }
     }
 
-    private byte[] invoke(String className, String methodName)
-            throws ReflectiveOperationException, InterruptedException {
+    private Callable<String> call(String className, String methodName) throws ReflectiveOperationException {
         Method method = loader.loadClass(className).getDeclaredMethod(methodName);
         method.setAccessible(true);
-        return perform(new SnippetTask(() -> ValueText.of(method.invoke(null))));
+        return () -> ValueText.of(method.invoke(null));
     }
 
     private byte[] value(String className, String fieldName) throws ReflectiveOperationException, InterruptedException {
@@ -113,7 +114,7 @@ final class Commands {
             exit = Optional.of(installed);
         }
         typed.clear();
-        return perform(new ToolTask(mainClass, arguments, exit.get()));
+        return perform(new ToolTask(mainClass, arguments, exit.get(), typed));
     }
 
     private byte[] perform(Task task) throws InterruptedException {

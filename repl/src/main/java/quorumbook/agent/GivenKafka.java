@@ -73,7 +73,10 @@ public final class GivenKafka {
         configuration.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         configuration.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         configuration.putAll(more);
-        return new KafkaConsumer<>(configuration(configuration), new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(configuration(configuration), new StringDeserializer(), new StringDeserializer());
+        ProgramResources.track(consumer);
+        return consumer;
     }
 
     private static Map<String, Object> configuration(Map<String, ?> more) {
@@ -90,6 +93,10 @@ public final class GivenKafka {
             return client;
         }
         OPEN.add(client);
+        // The predefined admin belongs to the prompt.
+        if (!(client instanceof Admin)) {
+            ProgramResources.track(client);
+        }
         Given.opened(Optional.empty(), Optional.of(new Given.Connection() {
             @Override
             public void close() {

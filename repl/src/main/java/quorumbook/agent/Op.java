@@ -20,6 +20,8 @@ public enum Op {
     OPEN_INSTANCE,
     /** Begin an {@link InstanceCall}. Its result arrives on {@link Channel#RESULT}. */
     CALL_INSTANCE,
+    /** As {@link #INVOKE}, as a {@link ProgramTask}. */
+    INVOKE_PROGRAM,
     /** Stop an instance: its id. */
     STOP_INSTANCE
 }

@@ -8,7 +8,7 @@ import java.lang.reflect.Method;
 import java.util.concurrent.Callable;
 
 /** One snippet: its value, or what it threw. */
-final class SnippetTask extends Task {
+class SnippetTask extends Task {
     /** By name: the class is in jdk.jshell, which a JRE does not have. */
     static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
 

@@ -29,12 +29,18 @@ abstract class Task {
     /** Tries once more to get the thread to end; called every 50 ms while it lives. */
     abstract void nudge(Thread running, int times);
 
+    /** Called when the thread has ended after a stop, before the reply is sent. */
+    void afterStop(Thread ended) throws InterruptedException {}
+
     /** Runs to its end and returns the reply. */
     final byte[] run(ClassLoader loader) throws InterruptedException {
         thread.setContextClassLoader(loader);
         thread.start();
         started.countDown();
         thread.join();
+        if (stopping) {
+            afterStop(thread);
+        }
         return reply.length > 0 ? reply : stopped();
     }
 

@@ -20,8 +20,10 @@ final class ToolTask extends Task {
     private final String mainClass;
     private final List<String> arguments;
     private final ToolExit exit;
+    private final Typed typed;
 
-    ToolTask(String mainClass, List<String> arguments, ToolExit exit) {
+    ToolTask(String mainClass, List<String> arguments, ToolExit exit, Typed typed) {
+        this.typed = typed;
         this.mainClass = mainClass;
         this.arguments = arguments;
         this.exit = exit;
@@ -79,6 +81,8 @@ final class ToolTask extends Task {
     /** As Ctrl-C does in a shell: the shutdown hooks first; an interrupt for a tool that has none. */
     @Override
     void nudge(Thread running, int times) {
+        // The console producer would print the exception of an interrupted read.
+        typed.end();
         if (times == 0 && !exit.runHooks()) {
             running.interrupt();
         } else if (times >= NUDGES_BEFORE_INTERRUPT) {

@@ -14,6 +14,7 @@ final class Typed extends InputStream {
     private final Deque<byte[]> lines = new ArrayDeque<>();
     private byte[] line = new byte[0];
     private int next;
+    private boolean ended;
 
     Typed(FrameOutput frames) {
         this.frames = frames;
@@ -25,8 +26,15 @@ final class Typed extends InputStream {
         notifyAll();
     }
 
+    /** Ends the input until {@link #clear}, also for a read that is waiting. */
+    synchronized void end() {
+        ended = true;
+        notifyAll();
+    }
+
     /** Forgets what nobody read, before the next program. */
     synchronized void clear() {
+        ended = false;
         lines.clear();
         line = new byte[0];
         next = 0;
@@ -60,23 +68,25 @@ final class Typed extends InputStream {
         if (next < line.length) {
             return true;
         }
-        if (lines.isEmpty()) {
+        if (lines.isEmpty() && !ended) {
             frames.write(Channel.ASK, new byte[0]);
         }
         awaitLine();
-        line = lines.remove();
+        line = lines.isEmpty() ? new byte[0] : lines.remove();
         next = 0;
         return line.length > 0;
     }
 
     private void awaitLine() throws IOException {
         try {
-            while (lines.isEmpty()) {
+            while (lines.isEmpty() && !ended) {
                 wait();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for a line");
+            if (!ended) {
+                throw new InterruptedIOException("interrupted while waiting for a line");
+            }
         }
     }
 }

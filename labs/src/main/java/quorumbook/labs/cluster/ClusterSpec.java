@@ -24,6 +24,11 @@ public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, Kafk
         return ServerSettings.DEFAULT;
     }
 
+    /** The settings of the servers that run this software. */
+    default ServerSettings settings(Software software) {
+        return settings();
+    }
+
     /** The shape in words, for the first screen and for messages: {@code "3 ZooKeeper servers"}. */
     String describe();
 

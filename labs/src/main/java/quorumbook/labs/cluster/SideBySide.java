@@ -25,4 +25,9 @@ public record SideBySide(Ensemble ensemble, KRaft kafka) implements ClusterSpec 
     public String describe() {
         return ensemble.describe() + " and " + kafka.describe();
     }
+
+    @Override
+    public ServerSettings settings(Software software) {
+        return software == Software.ZOOKEEPER ? ensemble.settings() : kafka.settings();
+    }
 }

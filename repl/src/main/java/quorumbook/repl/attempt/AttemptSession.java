@@ -154,6 +154,14 @@ public final class AttemptSession {
         return evaluation;
     }
 
+    /** Removes the Java definitions of that name, also the stored ones. Tells whether there were any. */
+    public boolean drop(String name) throws InterruptedException {
+        awaitReady();
+        boolean dropped = interpreters().drop(name);
+        listener.javaEvaluated("");
+        return dropped;
+    }
+
     /** Locks in a prediction. Returns false if the answer has a form that cannot be judged. */
     public boolean predict(String question, String answer) throws Exception {
         Attempt attempt = attempt();
@@ -170,6 +178,8 @@ public final class AttemptSession {
         exercise();
         Attempt attempt = attempt();
         noteZooKeeperSessions();
+        // The grader runs no jobs, and a consumer could take records or partitions from the trial.
+        interpreters().jobs().stopAll();
         screen().busy("checking");
         attempt.bench().tell(phase -> screen().busy(Message.of("checking: {0}", phase)));
         CheckListener around = host.checkListener();

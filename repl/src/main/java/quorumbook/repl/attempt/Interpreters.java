@@ -20,6 +20,7 @@ import quorumbook.repl.engine.Result;
 import quorumbook.repl.engine.Variable;
 import quorumbook.repl.engine.WarmPool;
 import quorumbook.repl.engine.jvm.ProcessGround;
+import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.engine.tools.KafkaTools;
 import quorumbook.repl.engine.tools.Pipes;
 import quorumbook.repl.engine.tools.ToolFiles;
@@ -48,6 +49,7 @@ public final class Interpreters implements AutoCloseable {
     private final Tools tools;
     private final ZkTool zk;
     private final KafkaTools kafka;
+    private final BackgroundJobs jobs;
     private final Supplier<Optional<String>> unstarted;
     private final Optional<Sandbox> sandbox;
     private Optional<LearnerJava> java = Optional.empty();
@@ -85,6 +87,7 @@ public final class Interpreters implements AutoCloseable {
         this.tools = tools;
         this.zk = tools.zk();
         this.kafka = tools.kafka();
+        this.jobs = new BackgroundJobs(new ScreenOutput(screen), kafka::inAnotherJvm);
     }
 
     /** Each interpreter starts when it is first used. */
@@ -212,6 +215,7 @@ public final class Interpreters implements AutoCloseable {
     synchronized void disconnect() {
         if (connected.isPresent()) {
             connected = Optional.empty();
+            jobs.stopAll();
             programs.endAll();
             zk.disconnect();
             java.ifPresent(open -> {
@@ -311,6 +315,11 @@ public final class Interpreters implements AutoCloseable {
         }
     }
 
+    /** For the prompt only: a job may write files of this machine. */
+    public BackgroundJobs jobs() {
+        return jobs;
+    }
+
     private String withBrokerFiles(String command) {
         if (!BrokerFiles.areNamedIn(command)) {
             return command;
@@ -361,6 +370,16 @@ public final class Interpreters implements AutoCloseable {
         return java.map(open -> open.definitionsUsedBy(source)).orElse(List.of());
     }
 
+    /** Removes the learner's variables, methods and types of that name. Tells whether there were any. */
+    boolean drop(String name) {
+        return java.map(open -> open.drop(name)).orElse(false);
+    }
+
+    /** See {@link LearnerJava#stopEndsProgram}. */
+    public void stopEndsProgram(boolean ends) {
+        openJava().stopEndsProgram(ends);
+    }
+
     public void restartJava() {
         java.ifPresent(LearnerJava::restart);
     }
@@ -372,6 +391,7 @@ public final class Interpreters implements AutoCloseable {
 
     @Override
     public void close() {
+        jobs.close();
         programs.close();
         zk.close();
         kafka.close();

@@ -16,6 +16,13 @@ import quorumbook.repl.input.ShellCommand;
 public record Typed(String text, boolean afterRest) {
     private static final Pattern STOPPED = Pattern.compile("// stopped after ([0-9]{1,4}) s$");
 
+    private static final String CTRL_C = " // Ctrl-C // stopped after ";
+
+    /** Whether the stop closed the code's clients. Earlier releases left them open, and their submissions may rely on that. */
+    public static boolean stopEndedProgram(String text) {
+        return text.contains(CTRL_C);
+    }
+
     /** After how long a line of Java is to be stopped, since its author did so; empty if it ends by itself. */
     public static Optional<Duration> stoppedAfter(String text) {
         Matcher stopped = STOPPED.matcher(text);
@@ -24,7 +31,7 @@ public record Typed(String text, boolean afterRest) {
 
     /** The same Java, which was stopped after that time. */
     Typed stopped(Duration after) {
-        return new Typed(text + " // stopped after " + (after.toSeconds() + 1) + " s", afterRest);
+        return new Typed(text + CTRL_C + (after.toSeconds() + 1) + " s", afterRest);
     }
 
     /** The same with what was typed to the program that it has run. */

@@ -127,6 +127,19 @@ public final class LearnerJava implements AutoCloseable {
         }
     }
 
+    /** Removes the learner's definitions of that name, and tells whether there were any. */
+    public boolean drop(String name) {
+        return locked(() -> {
+            compiled.clear();
+            return session.dropOwn(name);
+        });
+    }
+
+    /** Whether stopping a later snippet also runs its shutdown hooks, and ends the threads and clients that it has made. */
+    public void stopEndsProgram(boolean ends) {
+        jvm.stopEndsProgram(ends);
+    }
+
     /** Stops the snippet that runs now, if one does, and tells whether one did. Returns at once. */
     public boolean interrupt() {
         Optional<Run> run = current;

@@ -42,6 +42,7 @@ final class LearnerJvm implements AutoCloseable {
 
     private volatile Optional<ChildJvm> jvm = Optional.empty();
     private volatile Duration waited = Duration.ZERO;
+    private volatile boolean stopEndsProgram;
 
     LearnerJvm(Launch launch, Output output) {
         this(launch, output, command -> {});
@@ -87,13 +88,25 @@ final class LearnerJvm implements AutoCloseable {
     /** Sends a command to a JVM that knows all definitions. */
     byte[] command(byte[] command) throws JvmEnded {
         witness.accept(command);
-        return ready().command(command);
+        byte[] sent = command.clone();
+        if (stopEndsProgram && sent[0] == Op.INVOKE.ordinal()) {
+            sent[0] = (byte) Op.INVOKE_PROGRAM.ordinal();
+        }
+        return ready().command(sent);
+    }
+
+    void stopEndsProgram(boolean ends) {
+        stopEndsProgram = ends;
+    }
+
+    boolean stopEndsProgram() {
+        return stopEndsProgram;
     }
 
     /** Defines classes now and in each JVM to come. */
     byte[] load(byte[] load) throws JvmEnded {
         witness.accept(load);
-        byte[] reply = ready().quickly(load);
+        byte[] reply = ready().quickly(ResourceTracking.addTo(load));
         if (reply.length > 0 && reply[0] == Answer.DONE.ordinal()) {
             synchronized (this) {
                 loaded.add(load);
@@ -192,7 +205,7 @@ final class LearnerJvm implements AutoCloseable {
             ready.quickly(connection(connected));
             waited = waited.plusNanos(System.nanoTime() - begun);
             for (byte[] each : loaded) {
-                ready.quickly(each);
+                ready.quickly(ResourceTracking.addTo(each));
             }
             for (byte[] each : opened) {
                 ready.command(each);

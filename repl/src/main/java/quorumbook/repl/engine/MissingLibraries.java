@@ -3,6 +3,7 @@ package quorumbook.repl.engine;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
 
 /** Replaces javac's errors for the imports of a library that is not here with one message that lists those that are. */
 final class MissingLibraries {
@@ -25,9 +26,25 @@ final class MissingLibraries {
             return result;
         }
         previous = missing.group(1);
-        Problem explained = problem.withMessage(
-                problem.message() + "\nThe libraries here are the JDK, ZooKeeper, Curator, kafka-clients and slf4j.");
+        Problem explained = problem.withMessage(withAdvice(problem.message()));
         return new Result.Rejected(
                 rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
+    }
+
+    private static String withAdvice(String error) {
+        String libraries = Message.of(
+                "{0}\n{1}",
+                error,
+                "The libraries here are the JDK, ZooKeeper, Curator (framework and recipes), kafka-clients and slf4j.");
+        if (error.matches("package (?:org\\.apache\\.curator\\.test|org\\.testcontainers|\\S*kafka\\S*\\.test)\\b.*")) {
+            return Message.of(
+                    "{0}\n{1}",
+                    libraries, "You need no test server: connect to connectString() or bootstrapServers().");
+        }
+        return error.matches("package kafka\\.(?:javaapi|producer|consumer|admin)\\b.*")
+                ? Message.of(
+                        "{0}\n{1}",
+                        libraries, "KafkaProducer, KafkaConsumer and Admin have replaced the Scala clients.")
+                : libraries;
     }
 }

@@ -78,6 +78,11 @@ final class RemoteShell implements Shell {
     }
 
     @Override
+    public boolean dropOwn(String name) {
+        throw new UnsupportedOperationException("a submission cannot use /drop");
+    }
+
+    @Override
     public Optional<Result> evaluate(String snippetSource, String whole, int offset) {
         Optional<byte[]> reply = snippetSource.length() > LONGEST_SOURCE
                 ? tooMuch()

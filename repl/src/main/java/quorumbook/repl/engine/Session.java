@@ -111,6 +111,17 @@ final class Session implements Shell {
         preloadedVariable(name).ifPresent(shell::drop);
     }
 
+    @Override
+    public boolean dropOwn(String name) {
+        List<Snippet> named = ownSnippets()
+                .filter(each -> each instanceof PersistentSnippet definition
+                        && definition.name().equals(name))
+                .toList();
+        waiting.remove(name);
+        named.forEach(shell::drop);
+        return !named.isEmpty();
+    }
+
     private Optional<VarSnippet> preloadedVariable(String name) {
         return shell.variables()
                 .filter(each -> isPreloaded(each) && each.name().equals(name))
@@ -132,7 +143,7 @@ final class Session implements Shell {
         if (result.filter(Result.Rejected.class::isInstance).isPresent()) {
             Results.overwritten(events).forEach(this::declareAgain);
         }
-        return result.map(missingLibraries::explain).map(this::withUnusableDeclarationNamed);
+        return result.map(missingLibraries::explain).map(RemovedApis::explain).map(this::withUnusableDeclarationNamed);
     }
 
     /** For a class that the learner has just declared, javac would say "cannot find symbol". */
@@ -267,7 +278,8 @@ final class Session implements Shell {
     @Override
     public List<Variable> variables() {
         return shell.variables()
-                .filter(each -> !isPreloaded(each))
+                // A variable of an unknown type has no value to ask for.
+                .filter(each -> !isPreloaded(each) && shell.status(each) == Status.VALID)
                 .map(each -> new Variable(each.typeName(), each.name(), shell.varValue(each)))
                 .toList();
     }

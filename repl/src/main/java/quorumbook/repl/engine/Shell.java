@@ -46,6 +46,9 @@ interface Shell extends AutoCloseable {
 
     void drop(String name);
 
+    /** Removes the learner's definitions of that name, and tells whether there were any. */
+    boolean dropOwn(String name);
+
     /**
      * Evaluates one snippet.
      *

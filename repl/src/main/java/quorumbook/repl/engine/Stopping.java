@@ -11,6 +11,9 @@ final class Stopping implements AutoCloseable {
     /** How long a snippet may take to stop before its JVM is ended. */
     private static final Duration GRACE = Duration.ofMillis(1500);
 
+    /** With the time that the agent gives to shutdown hooks and to closing clients. */
+    private static final Duration PROGRAM_GRACE = Duration.ofSeconds(5);
+
     private static final long BETWEEN_REMINDERS_MILLIS = 100;
 
     private final LearnerJvm jvm;
@@ -29,8 +32,9 @@ final class Stopping implements AutoCloseable {
     /** Returns at once. */
     void ask(Run run, Result.Cause cause) {
         if (run.ask(cause)) {
+            Duration grace = jvm.stopEndsProgram() ? PROGRAM_GRACE : GRACE;
             // Beside the reminders: a JVM that reads nothing any more may hold up whoever reminds it.
-            Future<?> end = clock.schedule(() -> endUnlessOver(run), GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            Future<?> end = clock.schedule(() -> endUnlessOver(run), grace.toMillis(), TimeUnit.MILLISECONDS);
             run.onceOver(() -> end.cancel(false));
             clock.execute(() -> remind(run));
         }

@@ -82,6 +82,10 @@ final class WaitingDeclarations {
         return isBeyondJShell ? missing.stream().distinct().toList() : List.of();
     }
 
+    void remove(String name) {
+        bySignature.values().removeIf(each -> each.snippet().name().equals(name));
+    }
+
     List<Waiting> all() {
         return List.copyOf(bySignature.values());
     }

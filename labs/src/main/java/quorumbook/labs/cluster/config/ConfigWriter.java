@@ -40,9 +40,9 @@ public final class ConfigWriter {
         Software software = node.software();
         String name = software == Software.ZOOKEEPER ? "zoo.cfg" : "server.properties";
         String text = new Properties(text(node, layout))
-                .overriddenBy(spec.settings().properties())
+                .overriddenBy(spec.settings(node.software()).properties())
                 .text();
-        LabJvmOptions jvm = new LabJvmOptions(spec.settings());
+        LabJvmOptions jvm = new LabJvmOptions(spec.settings(node.software()));
         Map<String, byte[]> data = new HashMap<>(data(node));
         data.putAll(jvm.dataFiles());
         return new NodeFiles(

@@ -65,6 +65,8 @@ public enum Command {
     PROGRESS("/progress", "show your checks and hints for each exercise", Group.HANDING_IN, Scope.PROMPT),
     VARS("/vars", "show the given values and your Java variables", Group.CODE, Scope.PROMPT),
     LIST("/list", "show the Java that you have defined", Group.CODE, Scope.PROMPT),
+    DROP("/drop NAME…", "remove Java variables, methods or classes", Group.CODE, Scope.PROMPT),
+    JOBS("/jobs [stop [NUMBER]]", "list or stop the consumers started with &", Group.CODE, Scope.PROMPT),
     EDIT("/edit [FILE]", "write code in an editor, then run it", Group.CODE, Scope.PROMPT),
     OPEN("/open FILE", "run a file as if you typed it", Group.CODE, Scope.PROMPT),
     WATCH("/watch FILE", "run and check a file each time you save it", Group.CODE, Scope.LESSON),
@@ -179,6 +181,7 @@ public enum Command {
     private int generation() {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;
+            case DROP, JOBS -> 3;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

@@ -13,7 +13,9 @@ import quorumbook.lessons.LessonException;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.engine.tools.ZkTool;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.Pipeline;
@@ -116,11 +118,11 @@ public final class InputDispatcher implements InputRunner {
     private Turn dispatch(AttemptSession session, String input) throws Exception {
         return switch (Language.of(input)) {
             case COMMAND -> command(session, input);
-            case SHELL -> shell(session, input);
+            case SHELL -> shell(session, ShellLines.of(input));
             case ZK_SERVER -> zkServer(session, input);
             case ZK -> zk(session, input) ? Turn.DONE : Turn.FAILED;
             case KAFKA -> afterMetadataHasSpread(session, kafka(session, input));
-            case JAVA -> afterMetadataHasSpread(session, java(session, input));
+            case JAVA -> javaOrShell(session, input);
         };
     }
 
@@ -176,8 +178,14 @@ public final class InputDispatcher implements InputRunner {
         return turn;
     }
 
-    private Turn shell(AttemptSession session, String input) throws Exception {
-        ShellLines.Translation translation = ShellLines.of(input);
+    private Turn javaOrShell(AttemptSession session, String input) throws Exception {
+        Optional<ShellLines.Translation> translation = ShellLines.unlessVariable(input);
+        return translation.isPresent() && !Variables.isDeclared(session, new Words(input).first())
+                ? shell(session, translation.get())
+                : afterMetadataHasSpread(session, java(session, input));
+    }
+
+    private Turn shell(AttemptSession session, ShellLines.Translation translation) throws Exception {
         if (translation.equivalent().isEmpty()) {
             return failed(Span.bad(translation.message()));
         }
@@ -208,6 +216,7 @@ public final class InputDispatcher implements InputRunner {
         List<OptionalLong> zkSessions = session.interpreters().sessions();
         // Waiting for the servers does not count towards the time after which the input was stopped.
         session.awaitReady();
+        session.interpreters().stopEndsProgram(!commands.isSubmission() || Typed.stopEndedProgram(input));
         long begun = System.nanoTime();
         Evaluation evaluation = session.java(input);
         if (interrupts.get() != before) {
@@ -220,15 +229,47 @@ public final class InputDispatcher implements InputRunner {
         return evaluation.succeeded();
     }
 
-    private static boolean zk(AttemptSession session, String input) throws InterruptedException {
+    private boolean zk(AttemptSession session, String input) throws InterruptedException {
         session.attempt();
         Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        session.recordInput(input);
-        return session.interpreters().zk(line);
+        String command = line.command().replaceFirst("^zk\\s+", "");
+        if (!ZkTool.isPromptOnly(command)) {
+            session.recordInput(input);
+        } else if (commands.isSubmission()) {
+            throw new IllegalArgumentException(Message.of("{0} is not allowed in a submission.", line.command()));
+        }
+        boolean succeeded = session.interpreters().zk(line);
+        if (succeeded) {
+            HardQuotas.note(command, session.lab().cluster())
+                    .ifPresent(note -> session.screen().show(Page.of(Span.warning(note))));
+        }
+        return succeeded;
     }
 
-    private static boolean kafka(AttemptSession session, String input) throws InterruptedException {
+    private void startJob(AttemptSession session, String input) throws InterruptedException {
+        if (commands.isSubmission()) {
+            throw new IllegalArgumentException("A submission cannot run a tool in the background. Leave out the &.");
+        }
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
+        int number = session.interpreters()
+                .jobs()
+                .start(line, session.attempt().cluster().bootstrapServers());
+        session.screen()
+                .show(Page.of(
+                        Span.faint(Message.of("Job {0} runs in the background. /jobs stop {0} ends it.", number))));
+        if (session.hasExercise()) {
+            session.screen()
+                    .show(Page.of(Span.warning("Use it only to watch: it is not handed in, and /check ends it.")));
+        }
+    }
+
+    private boolean kafka(AttemptSession session, String input) throws InterruptedException {
         session.attempt();
+        Optional<String> job = Pipeline.inBackground(input);
+        if (job.isPresent()) {
+            startJob(session, job.get());
+            return true;
+        }
         Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
         Optional<List<String>> lines = session.interpreters().input(line);
         session.recordInput(input);

@@ -48,4 +48,9 @@ public record SubmissionCommands(AttemptSession session) implements CommandSet {
     public Reply run(Command command, Words words) throws Exception {
         return Objects.requireNonNull(HANDLERS.get(command)).run(session, words);
     }
+
+    @Override
+    public boolean isSubmission() {
+        return true;
+    }
 }

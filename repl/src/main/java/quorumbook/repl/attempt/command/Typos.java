@@ -1,16 +1,43 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.Nearest;
 
 /** The message for a command that is unknown or ambiguous. */
 final class Typos {
+    private static final String LIST = "Type /list to see your imports, methods and classes.";
+    private static final String CLASS_PATH =
+            "The class path is set at the start: use the option --class-path to add jars.";
+
+    /** What to do in place of the commands that only jshell has. */
+    private static final Map<String, String> OF_JSHELL = Map.of(
+            "imports",
+            LIST,
+            "methods",
+            LIST,
+            "types",
+            LIST,
+            "env",
+            CLASS_PATH,
+            "classpath",
+            CLASS_PATH,
+            "reload",
+            "Type /java restart for a new JVM with your definitions.",
+            "set",
+            "This prompt has none of jshell's settings. /help lists its commands.",
+            "!",
+            "Press the Up key to repeat an input.");
+
     private Typos() {}
 
     /** @param typed the name without the slash */
     static String unknown(String shown, String typed) {
+        if (OF_JSHELL.containsKey(typed)) {
+            return OF_JSHELL.get(typed);
+        }
         List<String> possible =
                 Command.beginningWith(typed).stream().map(Command::word).toList();
         if (possible.size() > 1) {

@@ -24,6 +24,12 @@ final class Variables {
         return new Given(0, values).fill(given);
     }
 
+    static boolean isDeclared(AttemptSession session, String name) throws InterruptedException {
+        session.awaitReady();
+        return session.interpreters().variables().stream()
+                .anyMatch(each -> each.name().equals(name));
+    }
+
     private static String unquoted(String value) {
         boolean quoted = value.length() > 1 && value.startsWith("\"") && value.endsWith("\"");
         return quoted ? value.substring(1, value.length() - 1) : value;

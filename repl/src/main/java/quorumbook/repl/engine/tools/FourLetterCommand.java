@@ -11,9 +11,12 @@ import quorumbook.repl.engine.Output;
 
 /** {@code zk srvr [SERVER…]} and ZooKeeper's other four-letter words. They need no session, so they use up no zxid. */
 final class FourLetterCommand {
-    /** Those that only read. {@code envi} is left out, because it describes the grader's machine to a submission. */
+    /** Those that only read. */
     static final List<String> WORDS =
             List.of("conf", "cons", "dirs", "dump", "isro", "mntr", "ruok", "srvr", "stat", "wchc", "wchp", "wchs");
+
+    /** Not for a submission: {@code envi} describes the grader's machine, and the others reset statistics. */
+    static final List<String> PROMPT_ONLY = List.of("crst", "envi", "srst");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -21,7 +24,7 @@ final class FourLetterCommand {
 
     /** {@code stat /path} is zkCli's own command. */
     static boolean isOne(List<String> words) {
-        return WORDS.contains(words.get(0))
+        return (WORDS.contains(words.get(0)) || PROMPT_ONLY.contains(words.get(0)))
                 && (!words.get(0).equals("stat") || words.stream().skip(1).noneMatch(word -> word.matches("[/-].*")));
     }
 

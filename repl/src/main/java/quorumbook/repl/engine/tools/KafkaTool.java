@@ -52,9 +52,13 @@ record KafkaTool(String name, String mainClass, String address) {
         return ALL.stream().map(KafkaTool::name).toList();
     }
 
+    static String plainName(String name) {
+        return name.replaceFirst("^.*[/\\\\]", "").replaceFirst("\\.(sh|bat)$", "");
+    }
+
     /** By its name, also as it is called in the folder of the download: {@code bin/kafka-topics.sh}. */
     static Optional<KafkaTool> named(String name) {
-        String plain = name.replaceFirst("^.*[/\\\\]", "").replaceFirst("\\.(sh|bat)$", "");
+        String plain = plainName(name);
         return ALL.stream().filter(tool -> tool.name.equals(plain)).findFirst();
     }
 

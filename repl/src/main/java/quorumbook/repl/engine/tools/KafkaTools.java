@@ -117,6 +117,11 @@ public final class KafkaTools implements AutoCloseable {
         return new Launch(Launch.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
     }
 
+    /** The same tools in another JVM, so that one of them can run beside these. */
+    public KafkaTools inAnotherJvm(Output other) {
+        return new KafkaTools(launch, WarmTools.none(), other);
+    }
+
     /** The brokers that tools are pointed at from now on; empty where there are none. */
     public void connect(String bootstrapServers) {
         brokers = bootstrapServers;
@@ -152,6 +157,11 @@ public final class KafkaTools implements AutoCloseable {
         input = command.input()
                 .map(ToolInput::given)
                 .orElseGet(() -> ToolInput.asked(() -> output.line(prompts ? ">" : "")));
+        Optional<String> successor = KafkaSuccessors.ofCommand(words);
+        if (successor.isPresent()) {
+            output.err(quorumbook.labs.kit.Message.of("{0}\n", successor.get()));
+            return 1;
+        }
         if (tool.isEmpty()) {
             return unknown(words.isEmpty() ? "" : words.get(0));
         }
@@ -164,6 +174,9 @@ public final class KafkaTools implements AutoCloseable {
         List<String> all = tool.get().addressed(given, brokers);
         List<String> arguments = output.isAttended() ? all : tool.get().endingByItself(all);
         errors = new ToolErrors(tool.get().name());
+        if (typed.isEmpty() || typed.stream().anyMatch(word -> word.matches("--?h(?:elp)?"))) {
+            errors.showOptions();
+        }
         current = tool;
         stopped = false;
         enough = false;

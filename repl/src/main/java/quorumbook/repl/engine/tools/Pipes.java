@@ -81,6 +81,8 @@ public final class Pipes implements Output {
     private static void write(Writer file, String text) {
         try {
             file.write(text);
+            // The file of a background job is read while the job runs.
+            file.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(why(e), e);
         }

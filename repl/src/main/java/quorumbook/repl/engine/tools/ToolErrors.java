@@ -1,8 +1,10 @@
 package quorumbook.repl.engine.tools;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.Nearest;
 
 /** What one run of a tool says on standard error, in sentences: Kafka's tools print a stack trace for a typing mistake. */
@@ -14,7 +16,7 @@ final class ToolErrors {
 
     private static final Pattern UNKNOWN_OPTION = Pattern.compile("(?:.*: )?(\\S+) is not a recognized option");
 
-    private static final List<String> REMOVED = List.of("--zookeeper", "--broker-list");
+    private static final Pattern OPTION_TABLE = Pattern.compile("Option(?: \\(.*\\))? +Description\\s*");
 
     private final String tool;
     // Guarded by this.
@@ -22,9 +24,15 @@ final class ToolErrors {
     private String said = "";
     private boolean inTrace;
     private boolean over;
+    private boolean showsOptions;
 
     ToolErrors(String tool) {
         this.tool = tool;
+    }
+
+    /** The learner has asked for the table of options, which otherwise pushes an error off the screen. */
+    synchronized void showOptions() {
+        showsOptions = true;
     }
 
     /** What is to be shown of the lines that the text completes. */
@@ -54,6 +62,10 @@ final class ToolErrors {
             over = true;
             return unknown.group(1) + " is not a recognized option. " + meant("--" + unknown.group(1)) + "\n";
         }
+        if (!showsOptions && OPTION_TABLE.matcher(line).matches()) {
+            over = true;
+            return say(Message.of("{0} --help lists the options.", tool));
+        }
         Matcher thrown = THROWN.matcher(line);
         inTrace = thrown.matches();
         return inTrace ? exception(thrown.group(1), thrown.group(2)) : say(line);
@@ -72,8 +84,9 @@ final class ToolErrors {
     }
 
     private String meant(String option) {
-        if (REMOVED.contains(option)) {
-            return "--bootstrap-server has taken its place, and here you can leave that out.";
+        Optional<String> successor = KafkaSuccessors.ofOption(option);
+        if (successor.isPresent()) {
+            return successor.get();
         }
         List<String> nearest = Nearest.of(option, KafkaOptions.of(tool));
         return nearest.isEmpty() ? tool + " --help lists them." : "Did you mean " + nearest.get(0) + "?";

@@ -87,7 +87,13 @@ public final class ZkTool implements AutoCloseable {
     public SortedSet<String> commands() {
         SortedSet<String> names = Known.COMMANDS.names();
         names.addAll(FourLetterCommand.WORDS);
+        names.addAll(FourLetterCommand.PROMPT_ONLY);
         return names;
+    }
+
+    /** Whether a submission must not run this line, which is given as to {@link #run}. */
+    public static boolean isPromptOnly(String line) {
+        return Words.ofZk(line).stream().limit(1).anyMatch(FourLetterCommand.PROMPT_ONLY::contains);
     }
 
     /** The flags that a command takes. */
@@ -128,7 +134,7 @@ public final class ZkTool implements AutoCloseable {
             output.err(Known.COMMANDS.usage());
             return FAILED;
         }
-        boolean isFourLetterWord = FourLetterCommand.isOne(typed);
+        boolean isFourLetterWord = FourLetterCommand.isOne(typed) && !(confined && isPromptOnly(line));
         if (addresses.isEmpty()
                 && (isFourLetterWord || List.of("connect", "-server").contains(typed.get(0)))) {
             return failed(NO_ZOOKEEPER);

@@ -1,6 +1,8 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.Optional;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Page;
@@ -50,9 +52,15 @@ final class NavigationCommands {
 
     static Reply reset(Workbook workbook) throws InterruptedException {
         if (workbook.playground().isPresent()) {
+            Optional<Cluster> before = workbook.session().attemptNow().map(Attempt::cluster);
             workbook.playground().orElseThrow().reset();
+            Cluster cluster = workbook.session().attempt().cluster();
             // New servers have new ports.
-            Page addresses = PlayCommand.addresses(workbook.session().attempt().cluster());
+            Page addresses = PlayCommand.addresses(cluster);
+            if (before.isPresent() && !before.get().equals(cluster)) {
+                addresses = addresses.then(Page.of(Span.warning(
+                        "These are new servers. Restart any program that was connected to the old ones.")));
+            }
             return Reply.done(Page.of(Span.good("A clean cluster.")).then(addresses));
         }
         workbook.navigator().reset();

@@ -7,6 +7,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.repl.attempt.command.HardQuotas;
 import quorumbook.repl.attempt.command.Words;
 
 /** The arguments of {@code quorumbook play} and {@code /play}, as typed. */
@@ -57,7 +58,8 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
         if (chosen.equals("zookeeper") && brokers.isPresent()) {
             throw new IllegalArgumentException("--brokers counts Kafka brokers. For zookeeper, use --servers.");
         }
-        Ensemble ensemble = Ensemble.of(count(SERVERS, servers, DEFAULT_SERVERS));
+        Ensemble ensemble =
+                Ensemble.of(count(SERVERS, servers, DEFAULT_SERVERS)).with(HardQuotas.ENFORCED);
         KRaft kafka = KRaft.combined(count(BROKERS, brokers, DEFAULT_BROKERS));
         return switch (chosen) {
             case "zookeeper" -> ensemble;

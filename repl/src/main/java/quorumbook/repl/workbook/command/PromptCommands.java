@@ -49,6 +49,8 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.PROGRESS, new ProgressCommand());
         handlers.put(Command.VARS, new VarsCommand());
         handlers.put(Command.LIST, new ListCommand());
+        handlers.put(Command.DROP, new OnSession(new DropCommand()));
+        handlers.put(Command.JOBS, new OnSession(new JobsCommand()));
         handlers.put(Command.EDIT, new EditCommand());
         handlers.put(Command.OPEN, new OpenCommand());
         handlers.put(Command.WATCH, new WatchCommand());

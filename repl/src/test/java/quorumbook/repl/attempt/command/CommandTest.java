@@ -34,7 +34,16 @@ class CommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"t, TIMELINE", "rest, RESTART", "we, WEB", "ta, TASK", "se, SEARCH", "resto, RESTORE"})
+    @CsvSource({
+        "t, TIMELINE",
+        "rest, RESTART",
+        "we, WEB",
+        "ta, TASK",
+        "se, SEARCH",
+        "resto, RESTORE",
+        "job, JOBS",
+        "d, DROP"
+    })
     void theNewestCommandsTakeOverNoAbbreviation(String prefix, Command meant) {
         assertThat(Command.find(prefix)).contains(meant);
     }

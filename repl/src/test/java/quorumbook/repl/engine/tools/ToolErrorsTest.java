@@ -71,4 +71,14 @@ class ToolErrorsTest {
         assertThat(errors.end()).isEqualTo("Command line error\n");
         assertThat(errors.end()).isEmpty();
     }
+
+    @Test
+    void theTableOfOptionsIsShownOnlyOnRequest() {
+        String said = "Wrong.\nOption    Description  \n--alter   Alter\n";
+        ToolErrors help = new ToolErrors("kafka-x");
+        help.showOptions();
+
+        assertThat(help.of(said)).isEqualTo(said);
+        assertThat(new ToolErrors("kafka-x").of(said)).isEqualTo("Wrong.\nkafka-x --help lists the options.\n");
+    }
 }

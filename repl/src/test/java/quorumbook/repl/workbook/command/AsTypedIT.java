@@ -47,6 +47,6 @@ class AsTypedIT extends AtThePrompt {
         dialogue.interrupt();
         typing.join();
 
-        assertThat(workbook.lesson().submission()).containsPattern("; // stopped after \\d+ s\n");
+        assertThat(workbook.lesson().submission()).containsPattern("; // Ctrl-C // stopped after \\d+ s\n");
     }
 }

@@ -1,0 +1,29 @@
+package quorumbook.repl.workbook.command;
+
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Removes Java definitions by name. */
+final class DropCommand implements CommandHandler<AttemptSession> {
+    @Override
+    public Reply run(AttemptSession session, Words words) throws InterruptedException {
+        if (words.isEmpty()) {
+            return Reply.refused("Type /drop and the name of a variable, method or class. /list shows them.");
+        }
+        Page.Writing page = Page.writing();
+        for (String name : words.all()) {
+            if (!session.drop(name)) {
+                return Reply.failed(page.line(Span.bad(
+                                Message.of("You have defined nothing named {0}. /list shows your definitions.", name)))
+                        .done());
+            }
+            page.line(Span.plain(Message.of("Dropped {0}.", name)));
+        }
+        return Reply.done(page.done());
+    }
+}

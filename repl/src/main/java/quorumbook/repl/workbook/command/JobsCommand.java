@@ -1,0 +1,43 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.engine.tools.BackgroundJobs;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Lists or stops the consumers that run in the background. */
+final class JobsCommand implements CommandHandler<AttemptSession> {
+    @Override
+    public List<String> choices(AttemptSession session, Words before) {
+        return before.isEmpty() ? List.of("stop") : List.of();
+    }
+
+    @Override
+    public Reply run(AttemptSession session, Words words) {
+        BackgroundJobs jobs = session.interpreters().jobs();
+        if (!words.text().matches("(?:stop(?:\\s+\\d{1,9})?)?")) {
+            return Reply.refused("Type /jobs to list the jobs, /jobs stop 1 to end one, or /jobs stop to end all.");
+        }
+        if (!words.rest().isEmpty()) {
+            return jobs.stop(Integer.parseInt(words.rest()))
+                    ? Reply.done(Page.empty())
+                    : Reply.refused(Message.of("Job {0} is not running. /jobs lists those that are.", words.rest()));
+        }
+        if (jobs.running().isEmpty()) {
+            return Reply.done(
+                    Page.of(Span.faint("No job is running. To start one, end a kafka-console-consumer line with &.")));
+        }
+        Page.Writing page = Page.writing();
+        if (words.isEmpty()) {
+            jobs.running().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
+        } else {
+            jobs.stopAll();
+        }
+        return Reply.done(page.done());
+    }
+}

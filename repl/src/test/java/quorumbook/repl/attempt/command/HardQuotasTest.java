@@ -1,0 +1,19 @@
+package quorumbook.repl.attempt.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.SideBySide;
+
+class HardQuotasTest {
+    @Test
+    void onlyAHardQuotaThatIsNotEnforcedGetsANote() {
+        SideBySide playground = new SideBySide(Ensemble.of(3).with(HardQuotas.ENFORCED), KRaft.combined(1));
+
+        assertThat(HardQuotas.note("setquota -N 2 /a", Ensemble.of(3))).isPresent();
+        assertThat(HardQuotas.note("setquota -n 2 /a", Ensemble.of(3))).isEmpty();
+        assertThat(HardQuotas.note("setquota -N 2 /a", playground)).isEmpty();
+    }
+}
