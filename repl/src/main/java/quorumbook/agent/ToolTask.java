@@ -15,6 +15,8 @@ final class ToolTask extends Task {
 
     private static final int NUDGES_BEFORE_INTERRUPT = 20;
 
+    private static final int NUDGES_AFTER_END_OF_INPUT = 20;
+
     private static final String STANDARD_INPUT = "/dev/stdin";
 
     private final String mainClass;
@@ -83,9 +85,11 @@ final class ToolTask extends Task {
     void nudge(Thread running, int times) {
         // The console producer would print the exception of an interrupted read.
         typed.end();
-        if (times == 0 && !exit.runHooks()) {
+        // At the end of its input it ends by itself. Its hook would close the producer before the last record is sent.
+        int first = typed.wasRead() ? NUDGES_AFTER_END_OF_INPUT : 0;
+        if (times == first && !exit.runHooks()) {
             running.interrupt();
-        } else if (times >= NUDGES_BEFORE_INTERRUPT) {
+        } else if (times >= first + NUDGES_BEFORE_INTERRUPT) {
             running.interrupt();
         }
     }

@@ -15,6 +15,7 @@ final class Typed extends InputStream {
     private byte[] line = new byte[0];
     private int next;
     private boolean ended;
+    private boolean wasRead;
 
     Typed(FrameOutput frames) {
         this.frames = frames;
@@ -32,9 +33,14 @@ final class Typed extends InputStream {
         notifyAll();
     }
 
+    synchronized boolean wasRead() {
+        return wasRead;
+    }
+
     /** Forgets what nobody read, before the next program. */
     synchronized void clear() {
         ended = false;
+        wasRead = false;
         lines.clear();
         line = new byte[0];
         next = 0;
@@ -65,6 +71,7 @@ final class Typed extends InputStream {
     }
 
     private boolean fill() throws IOException {
+        wasRead = true;
         if (next < line.length) {
             return true;
         }

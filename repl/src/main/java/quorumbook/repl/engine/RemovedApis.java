@@ -20,7 +20,7 @@ final class RemovedApis {
                     "\\.poll\\(",
                     "(?:int|long|Integer|Long) cannot be converted to (?:java\\.time\\.)?Duration",
                     "poll(Duration.ofMillis({0}))"),
-            new Removed("\\.close\\(.*TimeUnit", "(?s)close\\(.*Duration", "close(Duration.ofSeconds(5))"),
+            new Removed("\\.close\\(.*TimeUnit", "Duration", "close(Duration.ofSeconds(5))"),
             new Removed(
                     "\\.committed\\(",
                     "TopicPartition cannot be converted to|for committed\\(",
@@ -30,7 +30,7 @@ final class RemovedApis {
                     "String cannot be converted to \\S*ConsumerGroupMetadata",
                     "sendOffsetsToTransaction(offsets, consumer.groupMetadata())"),
             new Removed("\\.alterConfigs\\(", "symbol: +method alterConfigs", "incrementalAlterConfigs(changes)"),
-            new Removed("(?i)describeTopics", "symbol: +method all\\(", "allTopicNames()"),
+            new Removed("\\.all\\(", "method all in class \\S*DescribeTopicsResult", "allTopicNames()"),
             new Removed("(?i)(?:describe|delete)Topics", "symbol: +method values\\(", "topicNameValues()"));
 
     private static final Pattern POLL_ARGUMENT = Pattern.compile("\\.poll\\(\\s*([\\w.]+)\\s*\\)");

@@ -56,7 +56,7 @@ class TutorialsIT extends AtThePrompt {
         assertThat(outputOf("import org.apache.curator.test.TestingServer;", Turn.FAILED))
                 .contains("framework and recipes", "connectString()");
         assertThat(outputOf("create /d\nsetquota -N 2 /d\ncreate /d/a\ncreate /d/b", Turn.FAILED))
-                .contains("Count Quota has exceeded")
+                .contains("Quota has exceeded : /d/b")
                 .doesNotContain("do not enforce");
         assertThat(submission.submit("zk envi")).isEqualTo(Turn.FAILED);
         assertThat(screen.text()).doesNotContain("java.home");
