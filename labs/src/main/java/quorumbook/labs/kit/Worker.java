@@ -2,28 +2,20 @@ package quorumbook.labs.kit;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import quorumbook.labs.Patience;
-import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
-import quorumbook.labs.fault.Handshake;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
-import quorumbook.labs.history.Waited;
-import quorumbook.labs.probe.SessionProbe;
-import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Programs;
@@ -43,22 +35,20 @@ public final class Worker implements AutoCloseable {
     /** How the call ended, for {@link Failure#withCallEnd}. */
     public static final Note<String> ENDED = Note.text("program-ended");
 
-    private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
-
     private final Trial trial;
     private final String name;
     private final Programs programs;
     /** Present in a case of a search, where the program is an instance in a shared JVM. */
     private final Optional<CaseTraffic> traffic;
 
-    private final WatchTracker watches;
+    private final WorkerProxy proxy;
+    private final WorkerExpectations expectations;
     private final WorkerReports reports;
     private volatile Optional<Program> program = Optional.empty();
 
     private volatile boolean closing;
     private volatile long requestsBeforeCall;
-    private volatile boolean lostASession;
-    private Optional<ClientLinks> links = Optional.empty();
+
     private Optional<Reach> direct = Optional.empty();
     private volatile Call call = Call.NOTHING;
 
@@ -67,8 +57,9 @@ public final class Worker implements AutoCloseable {
         this.name = name;
         this.programs = programs;
         this.traffic = traffic;
-        this.watches = new WatchTracker(traffic);
+        this.proxy = new WorkerProxy(trial, name, traffic);
         this.reports = new WorkerReports(trial);
+        this.expectations = new WorkerExpectations(trial, this, reports);
     }
 
     public String name() {
@@ -87,28 +78,12 @@ public final class Worker implements AutoCloseable {
     }
 
     public ClientLink link(NodeId server) {
-        return links().to(server);
-    }
-
-    private synchronized ClientLinks links() {
-        if (links.isEmpty()) {
-            links = Optional.of(ClientLinks.to(
-                    trial.cluster(), node -> node.kind() == NodeId.Kind.ZK ? Optional.of(watches) : traffic));
-        }
-        return links.get();
+        return proxy.links().to(server);
     }
 
     /** From now on runs the action whenever the server has answered such a request, before the program gets the answer. */
     public void beforeReply(RequestKind kind, String path, Trial.Action action) {
-        link().meanwhile(kind, path, () -> {
-            try {
-                action.run();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (Exception e) {
-                trial.record(at -> new Event.Unproved(at, "a change between two requests of " + name, e.toString()));
-            }
-        });
+        proxy.beforeReply(kind, path, action);
     }
 
     /** Handles the program's {@code report} calls instead of recording them. The program waits until the listener returns. */
@@ -175,7 +150,8 @@ public final class Worker implements AutoCloseable {
         if (program.isPresent()) {
             program.get().call(next.java());
         } else {
-            Reach reach = direct.orElseGet(() -> new Reach(links().connectString(), links().bootstrapServers()));
+            Reach reach = direct.orElseGet(
+                    () -> new Reach(proxy.links().connectString(), proxy.links().bootstrapServers()));
             program = Optional.of(programs.start(name, reach, next.java(), this::receive));
             // A disturbance may have killed the worker before start() returned.
             if (closing) {
@@ -196,7 +172,7 @@ public final class Worker implements AutoCloseable {
         if (trial instanceof Case run && failedOnItsConnection()) {
             // A lost connection is otherwise inconclusive, since a starved machine can cause it.
             run.expect(
-                    !links().areIntact(),
+                    !proxy.links().areIntact(),
                     "{0}(…) works",
                     "it threw {1}, although its connections to connectString() are open",
                     call.method(),
@@ -220,33 +196,17 @@ public final class Worker implements AutoCloseable {
 
     /** Calls once. Unless the result is the expected one, as text, the trial ends and its phase fails. */
     public void expect(Call next, Object expected) throws NotRunnableException, InterruptedException {
-        compare(next.method() + "(…)", expected, call(next), Optional.empty());
+        expectations.compare(next.method() + "(…)", expected, call(next), Optional.empty());
     }
 
     /** Like {@link #expect}, but repeats the call until {@link #REACTION_TIMEOUT}. Only the last call is recorded. */
     public void awaitResult(Call next, Object expected) throws NotRunnableException, InterruptedException {
-        Patience patience = trial.bench().patience();
-        Predicate<Event.Called> isFinal = called ->
-                called.end() != Event.CallEnd.RETURNED || called.value().equals(expected.toString());
-        Event.Called called = start(next).awaitUnrecorded();
-        if (!isFinal.test(called)) {
-            called = valueOf(trial.look(
-                    patience,
-                    REACTION_TIMEOUT,
-                    () -> {
-                        patience.holds(RETRY_INTERVAL, () -> false);
-                        return start(next).awaitUnrecorded();
-                    },
-                    isFinal));
-        }
-        trial.bench().note(called);
-        trial.continueIf(called.end() == Event.CallEnd.RETURNED);
-        compare(next.method() + "(…)", expected, called.value(), Optional.of(patience));
+        expectations.awaitResult(next, expected);
     }
 
     /** Compares something that the worker has caused. Unless it is as expected, as text, the trial ends and its phase fails. */
     public void expectThat(String subject, Object expected, Object actual) {
-        compare(subject, expected, actual.toString(), Optional.empty());
+        expectations.compare(subject, expected, actual.toString(), Optional.empty());
     }
 
     /** Like {@link #expectThat}, but looks again until {@link #REACTION_TIMEOUT}, or until the current call has failed. */
@@ -256,63 +216,26 @@ public final class Worker implements AutoCloseable {
 
     void awaitEqual(String subject, Callable<?> expected, Callable<?> actual, Duration timeout)
             throws InterruptedException {
-        Patience patience = trial.bench().patience();
-        Map.Entry<String, String> seen = valueOf(trial.look(
-                patience,
-                timeout,
-                () -> Map.entry(expected.call().toString(), actual.call().toString()),
-                pair -> pair.getKey().equals(pair.getValue()) || failure().isPresent()));
-        if (failure().isPresent()) {
-            awaitReturn();
-        }
-        compare(subject, seen.getKey(), seen.getValue(), Optional.of(patience));
-    }
-
-    private static <T> T valueOf(Eventually.Sight<T> seen) {
-        if (seen.failure().isPresent()) {
-            Exception cause = seen.failure().get();
-            throw cause instanceof RuntimeException unchecked
-                    ? unchecked
-                    : new ClusterException(Message.of("The lab could not read the cluster: {0}", cause), cause);
-        }
-        return seen.value();
+        expectations.awaitEqual(subject, expected, actual, timeout);
     }
 
     /** Requires that the current call is still running when the program has sent its requests and is waiting. */
     public void expectBlocked() throws InterruptedException {
-        trial.bench()
-                .patience()
-                .holds(REACTION_TIMEOUT, () -> requestCount() > requestsBeforeCall || end().isPresent());
-        trial.bench().patience().quiet(Idle.MOMENT.multipliedBy(2), () -> end().isPresent());
-        if (end().isPresent()) {
-            awaitReturn();
-        }
-        expectThat(call.method() + "(…)", "still waiting", end().isPresent() ? "it has returned" : "still waiting");
+        expectations.expectBlocked(call, requestsBeforeCall);
     }
 
     /** Waits until the program has a watch on that znode. After a timeout the trial ends and its phase fails. */
     public void awaitWatch(String path) throws InterruptedException {
-        awaitEqual(
-                Message.of("a watch on {0}", path),
-                () -> "set",
-                () -> watches().contains(path) ? "set" : "no such watch is set",
-                requestCount() == 0 ? CALL_TIMEOUT : REACTION_TIMEOUT);
+        expectations.awaitWatch(path);
     }
 
     /** The znodes on which the program has set a watch that has not fired yet, as its proxy saw them. */
     public SortedSet<String> watches() {
-        return watches.paths();
+        return proxy.watches();
     }
 
     long requestCount() {
-        return links().requests();
-    }
-
-    private void compare(String subject, Object expected, String actual, Optional<Patience> wait) {
-        boolean met = actual.equals(expected.toString());
-        Optional<Waited> timeout = wait.filter(any -> !met).map(Patience::waited);
-        trial.record(at -> new Event.Awaited(at, name, subject, expected.toString(), actual, timeout));
-        trial.continueIf(met);
+        return proxy.links().requests();
     }
 
     private Event.Called awaitCall() throws InterruptedException {
@@ -321,7 +244,7 @@ public final class Worker implements AutoCloseable {
         return called;
     }
 
-    private Event.Called awaitUnrecorded() throws InterruptedException {
+    Event.Called awaitUnrecorded() throws InterruptedException {
         Patience patience = trial.bench().patience();
         trial.look(patience, CALL_TIMEOUT, this::hasEnded, Boolean::booleanValue);
         Instant now = trial.bench().clock().instant();
@@ -375,13 +298,7 @@ public final class Worker implements AutoCloseable {
     }
 
     void awaitReportOf(String what, Callable<?> expected) throws InterruptedException {
-        // The first report also waits for the JVM to start.
-        Duration timeout = reports.isEmpty() && end().isEmpty() ? CALL_TIMEOUT : REACTION_TIMEOUT;
-        awaitEqual(
-                Message.of("the last report(\"{0}\", …)", what),
-                expected,
-                () -> lastReport(what).orElse("no such report"),
-                timeout);
+        expectations.awaitReportOf(what, expected);
     }
 
     /**
@@ -389,55 +306,22 @@ public final class Worker implements AutoCloseable {
      * next such request is held until {@code change} has run. If it sends no such request, the change is made anyway.
      */
     public void interleave(RequestKind kind, String path, Trial.Action trigger, Trial.Action change) throws Exception {
-        Halt gate = new Halt();
-        AtomicBoolean reached = new AtomicBoolean();
-        beforeReply(kind, path, () -> {
-            reached.set(true);
-            gate.standStill();
-        });
-        try {
-            trigger.run();
-            trial.bench().patience().quiet(Polling.SILENCE, reached::get);
-            change.run();
-        } finally {
-            gate.goOn();
-        }
+        proxy.interleave(kind, path, trigger, change);
     }
 
     /** Runs the action while this worker cannot reach zk1, once its client has noticed that. */
     public void cutOff(Trial.Action action) throws Exception {
-        trial.describe("{0} is cut off from ZooKeeper", name);
-        trial.during(new Fault.ClientsCut(link()), () -> {
-            long refused = link().refusals();
-            trial.bench().patience().holds(REACTION_TIMEOUT, () -> link().refusals() > refused);
-            action.run();
-        });
-        trial.describe("{0} can reach ZooKeeper again", name);
+        proxy.cutOff(action);
     }
 
     /** Ends the worker's sessions on the server, as if their timeout had passed. */
     public void expireSessions() throws Exception {
-        trial.describe("the session of {0} expires", name);
-        watches.clear();
-        Set<Long> alive =
-                SessionProbe.alive(trial.cluster(), trial.bench().clock()).alive();
-        for (long session : link().handshakes().stream()
-                .map(Handshake::granted)
-                .distinct()
-                .filter(alive::contains)
-                .toList()) {
-            trial.during(expiry(session), () -> {});
-        }
+        proxy.expireSessions();
     }
 
     /** The fault that ends one of this worker's sessions. */
     public Fault expiry(long session) {
-        Handshake handshake = link().handshakes().stream()
-                .filter(each -> each.granted() == session)
-                .findFirst()
-                .orElseThrow(() -> new ClusterException(name + " did not open its session through its own proxy."));
-        lostASession = true;
-        return new Fault.SessionExpired(name, session, handshake.password());
+        return proxy.expiry(session);
     }
 
     /** Freezes the JVM with SIGSTOP, as a long garbage collection would. The exercise must demand {@code Capability.PAUSE}. */
@@ -454,7 +338,7 @@ public final class Worker implements AutoCloseable {
         closing = true;
         trial.describe("{0} is killed", name);
         if (traffic.isPresent()) {
-            links().disconnect();
+            proxy.links().disconnect();
         }
         if (program.isPresent()) {
             program.get().kill();
@@ -484,16 +368,16 @@ public final class Worker implements AutoCloseable {
     public synchronized void close() {
         closing = true;
         if (traffic.isPresent()) {
-            links.ifPresent(ClientLinks::disconnect);
+            proxy.opened().ifPresent(ClientLinks::disconnect);
             killQuietly();
-            links.ifPresent(ClientLinks::closeSessions);
+            proxy.opened().ifPresent(ClientLinks::closeSessions);
         }
         release();
-        if (lostASession) {
+        if (proxy.hasLostASession()) {
             killQuietly();
         }
         program.ifPresent(Program::close);
         program = Optional.empty();
-        links.ifPresent(trial::release);
+        proxy.opened().ifPresent(trial::release);
     }
 }
