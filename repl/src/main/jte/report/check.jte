@@ -1,4 +1,5 @@
 @import gg.jte.support.ForSupport
+@import quorumbook.repl.attempt.command.PromptAdvice
 @import quorumbook.repl.grading.report.ExercisePart
 @import quorumbook.repl.grading.report.HintWords
 @import quorumbook.repl.grading.report.Plain
@@ -13,22 +14,25 @@
     <dl>
         @if(check.verdict() == Outcome.FAIL)
             !{var moments = part.brokenAt(check);}
-            !{var hint = Plain.cut(check.hint().orElse("").strip());}
+            !{var hint = Plain.cut(PromptAdvice.hint(check.hint().orElse("")).strip());}
             @template.report.row("expected", check.expected())
-            @template.report.row("actual", check.actual())
+            @template.report.row("actual", PromptAdvice.actual(check.actual()))
             <%-- A dd shows its white space, so each stays on one line. --%>
-            @if(!check.see().isBlank())
+            @for(var detail : part.details(check))
+                <div><dt>${detail.label()}</dt><dd>${detail.text()}</dd></div>
+            @endfor
+            @if(!PromptAdvice.see(check.see()).isBlank())
                 <div class="see"><dt>see</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
             @endif
             @if(!moments.isEmpty())
-                <div class="where"><dt>where</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "it broke at " : ", "}<a href="#${part.anchor(each.get())}">moment ${each.get()}</a>@endfor</dd></div>
+                <div class="where"><dt>where</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">moment ${each.get()}</a>@endfor</dd></div>
             @endif
             @if(!hint.isEmpty())
                 <div class="hint"><dt>hint</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
             @endif
         @elseif(check.verdict() == Outcome.UNKNOWN)
             @template.report.row("unknown", check.why())
-            @template.report.row("next", check.see())
+            @template.report.row("next", PromptAdvice.next(check.see()))
         @else
             @template.report.row(name = check.verdict() == Outcome.PASS ? "seen" : "skipped", text = check.why())
         @endif

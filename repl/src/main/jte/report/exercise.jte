@@ -1,3 +1,4 @@
+@import quorumbook.labs.kit.Message
 @import quorumbook.repl.grading.report.ExercisePart
 @import quorumbook.repl.grading.report.Gradebook
 @import quorumbook.repl.grading.report.Plain
@@ -39,6 +40,10 @@
         <details open="open">@template.report.timeline(part.drawing())</details>
     @elseif(!part.moments().isEmpty())
         <p class="about">The attempt has ${part.moments().size()} moments, too many to be drawn here. Its receipt has them all.</p>
+    @endif
+    !{var printed = part.workerOutput();}
+    @if(!printed.isEmpty())
+        <details><summary>${Message.of("What the program printed and threw")}</summary><pre tabindex="0" role="region" aria-label="${Message.of("What the program printed and threw")}">${printed}</pre></details>
     @endif
     @if(!part.output().isEmpty())
         <details><summary>What the learner saw</summary><pre tabindex="0" role="region" aria-label="What the learner saw">${part.output()}</pre></details>

@@ -18,8 +18,9 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
     public static Report of(Lab lab, History history) {
         Map<String, Verdict> said = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
-        for (Check check : lab.checksFor(history)) {
-            Verdict verdict = judge(check, history, said);
+        History evidence = history.withoutOutput();
+        for (Check check : lab.checksFor(evidence)) {
+            Verdict verdict = judge(check, evidence, said);
             said.put(check.id(), verdict);
             judged.add(new Judged(check, verdict));
         }

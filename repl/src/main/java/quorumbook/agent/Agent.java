@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -41,7 +42,12 @@ public final class Agent {
         System.setIn(typed);
         printed.start();
         Given.eventsGoTo(sentence -> send(Channel.EVENT, sentence.getBytes(StandardCharsets.UTF_8)));
-        Reports.goTo(report -> send(Channel.REPORT, report));
+        WorkerLogs.sendTo(batch -> send(Channel.LOG, batch));
+        Reports.goTo(report -> {
+            // A trial may kill the JVM inside this report.
+            WorkerLogs.push();
+            send(Channel.REPORT, report);
+        });
         Instances.sendResultsTo(result -> send(Channel.RESULT, result.bytes()));
         Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "quorumbook-leave"));
         daemon(this::performAll, "quorumbook-commands");
@@ -73,6 +79,7 @@ public final class Agent {
                 case INPUT -> typed.arrived(frame.payload());
                 case STOP -> commands.stop(received);
                 case HEARD -> Reports.heard(frame.payload());
+                case LOG -> WorkerLogs.send(ByteBuffer.wrap(frame.payload()).getInt());
                 case PASSAGE -> doors().heard(frame.payload());
                 default -> throw new IOException("not for an agent: " + frame.channel());
             }
@@ -113,6 +120,7 @@ public final class Agent {
         try {
             System.out.flush();
             System.err.flush();
+            WorkerLogs.push();
             printed.drain(Long.MAX_VALUE / 2_000_000);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -122,6 +130,7 @@ public final class Agent {
     private void leave() {
         try {
             printed.drain(LAST_WORDS_MILLIS);
+            WorkerLogs.sendAll();
             out.write(Channel.LEAVING, new byte[0]);
         } catch (IOException | InterruptedException e) {
             Thread.currentThread().interrupt();

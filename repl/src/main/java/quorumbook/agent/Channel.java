@@ -27,5 +27,7 @@ public enum Channel {
     /** Both ways: a {@link Passage}, which carries the connections of a JVM that has no network. */
     PASSAGE,
     /** From the agent: an {@link InstanceResult}. */
-    RESULT
+    RESULT,
+    /** To the agent: the id of the instance whose log is wanted, or 0. From the agent: a {@link LogBatch}. */
+    LOG
 }

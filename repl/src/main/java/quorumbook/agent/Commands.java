@@ -53,6 +53,7 @@ final class Commands {
                     guardSockets();
                     yield Instances.open(in, typed);
                 }
+                case OPEN_LOG -> WorkerLogs.openForJvm();
                 case CALL_INSTANCE -> Instances.call(in);
                 case STOP_INSTANCE -> Instances.stop(in);
                 case CLOSE -> {

@@ -3,6 +3,7 @@ package quorumbook.agent;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ public final class Instance {
     private final int id;
     private final Environment environment;
     private final Reports reports;
+    private final WorkerLog log;
     private final ThreadGroup threads;
     private final Commands commands;
     private final List<Runnable> cleanUps = new CopyOnWriteArrayList<>();
@@ -34,18 +36,29 @@ public final class Instance {
         }
     }
 
+    private final class Threads extends ThreadGroup {
+        Threads() {
+            super("instance " + id);
+        }
+
+        Instance owner() {
+            return Instance.this;
+        }
+
+        @Override
+        public void uncaughtException(Thread thread, Throwable thrown) {
+            if (!stopped) {
+                super.uncaughtException(thread, thrown);
+            }
+        }
+    }
+
     Instance(int id, Environment environment, Typed typed) {
         this.id = id;
         this.environment = environment;
         this.reports = new Reports(id);
-        this.threads = new ThreadGroup("instance " + id) {
-            @Override
-            public void uncaughtException(Thread thread, Throwable thrown) {
-                if (!stopped) {
-                    super.uncaughtException(thread, thrown);
-                }
-            }
-        };
+        this.log = WorkerLogs.open(id);
+        this.threads = new Threads();
         this.commands = new Commands(new SnippetLoader(Optional.of(this)), typed, () -> {});
     }
 
@@ -55,6 +68,16 @@ public final class Instance {
                 ? STACK.walk(frames -> frames.flatMap(frame -> ownerOf(frame.getDeclaringClass()).stream())
                         .findFirst())
                 : Optional.empty();
+    }
+
+    /** The instance that started this thread, such as a client's event thread. */
+    static Optional<Instance> ofThread() {
+        Thread thread = Thread.currentThread();
+        ThreadGroup group = thread instanceof ForkJoinWorkerThread ? null : thread.getThreadGroup();
+        while (group != null && !(group instanceof Threads)) {
+            group = group.getParent();
+        }
+        return group instanceof Threads own ? Optional.of(own.owner()) : Optional.empty();
     }
 
     private static Optional<Instance> ownerOf(Class<?> type) {
@@ -76,6 +99,10 @@ public final class Instance {
 
     Environment environment() {
         return environment;
+    }
+
+    WorkerLog log() {
+        return log;
     }
 
     Reports reports() {
@@ -113,6 +140,7 @@ public final class Instance {
 
     /** Returns at once. {@code Thread.stop} is not used: it could break a class's initialization for all other instances. */
     void stop() {
+        WorkerLogs.close(id);
         stopped = true;
         Thread stopping = new Thread(this::releaseResources, "quorumbook-instance-stop");
         stopping.setDaemon(true);

@@ -7,7 +7,6 @@ import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * Prints what the learner's own code logs at INFO and above, and nothing from the libraries.
@@ -29,7 +28,7 @@ final class LearnerLogger extends LegacyAbstractLogger {
     static Logger named(String name) {
         boolean isLibrary = name.startsWith("org.apache.") || name.startsWith("io.netty.");
         return isLibrary && !name.equals(ZOOKEEPER) && !name.equals(CONNECTION) && !isKafkaConfiguration(name)
-                ? NOPLogger.NOP_LOGGER
+                ? new LibraryLogger(name)
                 : new LearnerLogger(name);
     }
 
@@ -45,11 +44,7 @@ final class LearnerLogger extends LegacyAbstractLogger {
             Object @Nullable [] arguments,
             @Nullable Throwable thrown) {
         if (name.equals(CONNECTION)) {
-            if (OPENING_SOCKET.equals(pattern)
-                    && arguments != null
-                    && arguments[0] instanceof InetSocketAddress server) {
-                Instances.withZooKeeperPort(server.getPort()).ifPresent(QuickReconnect::install);
-            }
+            ofConnection(pattern, arguments, thrown);
             return;
         }
         String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
@@ -66,6 +61,17 @@ final class LearnerLogger extends LegacyAbstractLogger {
             if (thrown != null) {
                 thrown.printStackTrace(System.err);
             }
+        }
+    }
+
+    private static void ofConnection(
+            @Nullable String pattern, Object @Nullable [] arguments, @Nullable Throwable thrown) {
+        if (thrown != null) {
+            WorkerLogs.loggedByLibrary(thrown);
+        } else if (OPENING_SOCKET.equals(pattern)
+                && arguments != null
+                && arguments[0] instanceof InetSocketAddress server) {
+            Instances.withZooKeeperPort(server.getPort()).ifPresent(QuickReconnect::install);
         }
     }
 

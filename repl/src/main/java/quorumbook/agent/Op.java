@@ -16,6 +16,8 @@ public enum Op {
     SESSION,
     /** Close what is connected, to be ended next. */
     CLOSE,
+    /** Make this JVM one worker, whose output goes to a log; see {@link Channel#LOG}. */
+    OPEN_LOG,
     /** Create an {@link Instance}: its id, then the operands of {@link #CONNECT}. */
     OPEN_INSTANCE,
     /** Begin an {@link InstanceCall}. Its result arrives on {@link Channel#RESULT}. */

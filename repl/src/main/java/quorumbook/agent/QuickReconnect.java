@@ -30,7 +30,7 @@ final class QuickReconnect implements HostProvider {
         this.isFirstConnect = isFirstConnect;
     }
 
-    /** Call it on the client's send thread. It also makes the client end with the instance. */
+    /** Call it on the client's send thread. It also traces the client's requests, and makes it end with the instance. */
     static void install(Instance owner) {
         Thread sendThread = Thread.currentThread();
         try {
@@ -42,6 +42,7 @@ final class QuickReconnect implements HostProvider {
                 HostProvider proxies = new StaticHostProvider(
                         new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
+                owner.log().requests().install(client);
                 Field closing = field(ClientCnxn.class, "closing");
                 owner.onStop(() -> {
                     // Otherwise the client announces an expiry, and Curator opens another one.
@@ -54,7 +55,7 @@ final class QuickReconnect implements HostProvider {
         }
     }
 
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+    static Field field(Class<?> type, String name) throws NoSuchFieldException {
         Field field = type.getDeclaredField(name);
         field.setAccessible(true);
         return field;

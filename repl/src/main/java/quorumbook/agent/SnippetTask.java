@@ -36,6 +36,7 @@ class SnippetTask extends Task {
         if (cause.getClass().getName().equals(UNRESOLVED)) {
             return Message.of(Answer.UNRESOLVED, out -> writeUnresolved(out, cause));
         }
+        WorkerLogs.threw(LogEntry.Kind.CALL, cause);
         return Message.of(Answer.THROWN, Thrown.of(cause)::write);
     }
 

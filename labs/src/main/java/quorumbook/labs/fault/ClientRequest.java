@@ -1,5 +1,6 @@
 package quorumbook.labs.fault;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,6 +14,11 @@ import java.util.Set;
 public record ClientRequest(String operation, String path, String details, boolean watch, Set<RequestKind> kinds) {
     public ClientRequest {
         kinds = Set.copyOf(kinds);
+    }
+
+    /** The operation with that {@code OpCode}; empty for a client's housekeeping. */
+    public static Optional<String> zooKeeperOperation(int type) {
+        return Optional.ofNullable(ZooKeeperDecoder.OPERATIONS.get(type));
     }
 
     public boolean is(RequestKind kind) {

@@ -34,7 +34,7 @@ final class ZooKeeperDecoder {
     private static final int MAX_TEXT = 200;
     private static final int MAX_SHOWN_DATA = 40;
 
-    private static final Map<Integer, String> OPERATIONS = Map.ofEntries(
+    static final Map<Integer, String> OPERATIONS = Map.ofEntries(
             Map.entry(OpCode.create, "create"),
             Map.entry(OpCode.create2, "create"),
             Map.entry(OpCode.createContainer, "create"),

@@ -15,6 +15,8 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.output.OutputEntry;
+import quorumbook.labs.output.SourceLine;
 
 /** One thing that happened, or that was seen, at one moment of our clock. */
 public sealed interface Event {
@@ -260,6 +262,7 @@ public sealed interface Event {
      * A worker's request in a case of a search, at the time of its reply.
      *
      * @param reply the error or a short form of the result; empty if the request was lost
+     * @param source the line that sent it, if that is certain; only in the case that failed
      */
     record Requested(
             Instant at,
@@ -269,8 +272,13 @@ public sealed interface Event {
             String details,
             boolean watch,
             boolean ok,
-            String reply)
+            String reply,
+            Optional<SourceLine> source)
             implements Event {
+        public Requested sentFrom(SourceLine line) {
+            return new Requested(at, worker, operation, path, details, watch, ok, reply, Optional.of(line));
+        }
+
         /** The details of a transaction name all of its znodes. */
         public String describe() {
             return Stream.of(operation, operation.equals("multi") ? "" : path, details, watch ? "+watch" : "")
@@ -295,6 +303,9 @@ public sealed interface Event {
 
     /** Something that must hold in a case of a search did not. */
     record Violated(Instant at, Sentence expected, Sentence actual, Optional<Waited> timeout) implements Event {}
+
+    /** A worker printed a line or threw an exception. These events come last in a history, and checks do not get them. */
+    record Output(Instant at, String worker, OutputEntry entry) implements Event {}
 
     /** A line of a kept history that we do not understand, so that nobody takes the history for the whole of it. */
     record Unread(Instant at, String kind, String line) implements Event {}

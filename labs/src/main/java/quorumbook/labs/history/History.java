@@ -64,6 +64,15 @@ public record History(Given given, List<Event> events) {
         return part(0, lastNoted(name).orElse(events.size()));
     }
 
+    /** Without the workers' output at its end. The other events keep their indices. */
+    public History withoutOutput() {
+        int end = events.size();
+        while (end > 0 && events.get(end - 1) instanceof Event.Output) {
+            end--;
+        }
+        return part(0, end);
+    }
+
     /** The events from index {@code from} to before index {@code to}; their indices in the part begin with 0 again. */
     public History part(int from, int to) {
         return new History(given, events.subList(from, to));

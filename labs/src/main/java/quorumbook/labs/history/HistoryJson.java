@@ -45,6 +45,7 @@ final class HistoryJson {
             Map.entry("notified", Event.Notified.class),
             Map.entry("intervened", Event.Intervened.class),
             Map.entry("violated", Event.Violated.class),
+            Map.entry("output", Event.Output.class),
             Map.entry("tree-seen", Event.TreeSeen.class),
             Map.entry("znode-changed", Event.ZnodeChanged.class),
             Map.entry("sessions-seen", Event.SessionsSeen.class),
@@ -75,6 +76,7 @@ final class HistoryJson {
                     .addDeserializer(Zxid.class, new ReadFrom<>(Zxid::parse)))
             .addMixIn(Outcome.class, OutcomeWords.class)
             .addMixIn(Event.Noted.class, WithoutWhatIsAbsent.class)
+            .addMixIn(Event.Requested.class, WithoutWhatIsAbsent.class)
             // A component that is missing makes the event unread, unless it is Optional.
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();

@@ -54,8 +54,10 @@ public final class Case extends Trial {
     /**
      * @param serial makes the names of the case's znodes and topics unique in the trial
      * @param timeoutDivisor shortens the timeouts of a case whose failure will be confirmed
+     * @param keepsOutput whether the case may get into the history; fetching the output of all would slow the search
      */
-    record Setting(Plan plan, int serial, CaseJvms jvms, int timeoutDivisor, BooleanSupplier cancelled) {}
+    record Setting(
+            Plan plan, int serial, CaseJvms jvms, int timeoutDivisor, boolean keepsOutput, BooleanSupplier cancelled) {}
 
     private Case(Trial trial, Setting setting, CaseEnd end) {
         super(
@@ -80,7 +82,7 @@ public final class Case extends Trial {
         } catch (Exception e) {
             run.endWith(e);
         }
-        CaseResult result = run.end.finish(run.injector);
+        CaseResult result = run.end.finish(run.injector, run.output());
         run.cleanUp(result);
         return result;
     }
@@ -289,6 +291,11 @@ public final class Case extends Trial {
             end.fail(bench().history().events(), Optional.ofNullable(charged.get(Thread.currentThread())));
         }
         super.continueIf(condition);
+    }
+
+    @Override
+    boolean keepsOutput() {
+        return setting.keepsOutput();
     }
 
     void endWith(Exception cause) {

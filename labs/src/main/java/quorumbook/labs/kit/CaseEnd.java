@@ -45,8 +45,8 @@ final class CaseEnd {
         }
     }
 
-    synchronized CaseResult finish(Injector injector) {
+    synchronized CaseResult finish(Injector injector, TrialOutput output) {
         over = true;
-        return new CaseResult(injector.trace(), injector.reachedAll(), failure, check, error);
+        return new CaseResult(injector.trace(), injector.reachedAll(), failure, check, error, output);
     }
 }

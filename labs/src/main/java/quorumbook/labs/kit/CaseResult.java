@@ -11,13 +11,15 @@ import quorumbook.labs.search.Trace;
  * @param failure its events up to the expectation that was not met
  * @param check the id of the check that is charged with the failure, unless that is the check of the phase
  * @param error what the scenario threw
+ * @param output is complete once the case's workers are closed
  */
 record CaseResult(
         Trace trace,
         boolean reached,
         Optional<List<Event>> failure,
         Optional<String> check,
-        Optional<Exception> error) {
+        Optional<Exception> error,
+        TrialOutput output) {
     boolean passed() {
         return failure.isEmpty() && error.isEmpty();
     }

@@ -106,7 +106,8 @@ final class CaseTraffic implements Interceptor {
                 request.details(),
                 request.watch(),
                 reply.ok(),
-                reply.text()));
+                reply.text(),
+                Optional.empty()));
     }
 
     @Override

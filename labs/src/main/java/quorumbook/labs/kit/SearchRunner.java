@@ -32,6 +32,12 @@ final class SearchRunner implements AutoCloseable {
     private boolean jvmsAreNew = true;
     private int notReproduced;
 
+    /** Only a case that runs alone can end the trial. */
+    private enum Scheduling {
+        ALONE,
+        WITH_OTHERS
+    }
+
     private SearchRunner(Trial trial) {
         this.trial = trial;
         this.shared = new CaseJvms(trial.bench().programs());
@@ -58,7 +64,7 @@ final class SearchRunner implements AutoCloseable {
     }
 
     private void startEarly(Search search) {
-        startedEarly.put(search, start(search, undisturbed(search), shared, 1));
+        startedEarly.put(search, start(search, undisturbed(search), shared, 1, Scheduling.WITH_OTHERS));
     }
 
     private void search(Search search) throws Exception {
@@ -98,7 +104,7 @@ final class SearchRunner implements AutoCloseable {
 
         int divisor = notReproduced > 0 ? 1 : SHORT_TIMEOUT_DIVISOR;
         try (CaseBatch batch = Optional.ofNullable(startedEarly.remove(search))
-                .orElseGet(() -> start(search, plans, shared, divisor))) {
+                .orElseGet(() -> start(search, plans, shared, divisor, Scheduling.WITH_OTHERS))) {
             while (traces.size() < plans.size()) {
                 trial.bench().phase(Message.of("{0}: case {1} of {2}", search.phase, tried.size() + 1, total));
                 CaseResult result = batch.result(traces.size());
@@ -126,8 +132,11 @@ final class SearchRunner implements AutoCloseable {
     private Trace runAlone(Search search, Plan plan, CaseJvms jvms, CaseOutcome ifPassed) throws Exception {
         Instant began = trial.bench().clock().instant();
         CaseResult result;
-        try (CaseBatch batch = start(search, List.of(plan), jvms, 1)) {
+        try (CaseBatch batch = start(search, List.of(plan), jvms, 1, Scheduling.ALONE)) {
             result = batch.result(0);
+        }
+        if (!result.passed() || ifPassed == CaseOutcome.PASSED) {
+            trial.output().replaceCase(result.output().events());
         }
         if (result.error().isPresent()) {
             throw result.error().get();
@@ -135,7 +144,7 @@ final class SearchRunner implements AutoCloseable {
         Trace trace = count(result, result.passed() ? ifPassed : CaseOutcome.FAILED);
         result.failure().ifPresent(events -> {
             trial.bench().note(new Event.Searched(began, tried));
-            recordFailure(events);
+            recordFailure(result.output().withSources(events));
             result.check().ifPresent(check -> trial.note(Phases.CHARGED, check));
         });
         trial.continueIf(result.passed());
@@ -160,7 +169,7 @@ final class SearchRunner implements AutoCloseable {
     }
 
     /** A program whose cases keep disturbing each other, for example through a fixed path, gets fewer at a time. */
-    private CaseBatch start(Search search, List<Plan> plans, CaseJvms jvms, int timeoutDivisor) {
+    private CaseBatch start(Search search, List<Plan> plans, CaseJvms jvms, int timeoutDivisor, Scheduling scheduling) {
         int firstSerial = trial.reserveCaseNumbers(plans.size());
         int parallelism = Math.max(1, search.parallelism / Math.max(1, notReproduced * notReproduced));
         return CaseBatch.start(
@@ -168,7 +177,13 @@ final class SearchRunner implements AutoCloseable {
                 parallelism,
                 (index, cancelled) -> Case.run(
                         trial,
-                        new Case.Setting(plans.get(index), firstSerial + index, jvms, timeoutDivisor, cancelled),
+                        new Case.Setting(
+                                plans.get(index),
+                                firstSerial + index,
+                                jvms,
+                                timeoutDivisor,
+                                scheduling == Scheduling.ALONE,
+                                cancelled),
                         search.scenarios.get(plans.get(index).scenario())));
     }
 

@@ -83,6 +83,7 @@ public sealed class Trial permits Case {
     private final Random random;
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
+    private final TrialOutput output = new TrialOutput();
     private final String suffix;
     private int cases;
 
@@ -112,7 +113,7 @@ public sealed class Trial permits Case {
         try (AutoCloseable cleanUp = trial::close) {
             trial.note(END, trial.play(scenario));
         }
-        return bench.history();
+        return bench.historyWith(trial.output.events());
     }
 
     private End play(Exercise.Step<Trial> scenario) throws InterruptedException {
@@ -150,6 +151,8 @@ public sealed class Trial permits Case {
 
     /** Ends all workers so far, at the same time, since each takes a moment to close its sessions. */
     public void closeWorkers() {
+        // Before any is closed, which may make the others throw.
+        workers.forEach(Worker::collectOutput);
         List<Worker> unused = Together.map(workers, worker -> {
             worker.close();
             return worker;
@@ -162,6 +165,14 @@ public sealed class Trial permits Case {
         for (AutoCloseable resource : resources) {
             resource.close();
         }
+    }
+
+    TrialOutput output() {
+        return output;
+    }
+
+    boolean keepsOutput() {
+        return true;
     }
 
     public Bench bench() {

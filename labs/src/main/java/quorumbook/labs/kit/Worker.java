@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import quorumbook.labs.Patience;
@@ -46,6 +47,7 @@ public final class Worker implements AutoCloseable {
     private final WorkerReports reports;
     private volatile Optional<Program> program = Optional.empty();
 
+    private final AtomicBoolean outputCollected = new AtomicBoolean();
     private volatile boolean closing;
     private volatile long requestsBeforeCall;
 
@@ -364,8 +366,15 @@ public final class Worker implements AutoCloseable {
         }
     }
 
+    void collectOutput() {
+        if (trial.keepsOutput() && !outputCollected.getAndSet(true)) {
+            program.ifPresent(own -> trial.output().add(name, own.log()));
+        }
+    }
+
     @Override
     public synchronized void close() {
+        collectOutput();
         closing = true;
         if (traffic.isPresent()) {
             proxy.opened().ifPresent(ClientLinks::disconnect);

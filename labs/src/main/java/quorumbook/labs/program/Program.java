@@ -2,6 +2,7 @@ package quorumbook.labs.program;
 
 import java.time.Duration;
 import java.util.Optional;
+import quorumbook.labs.output.ProgramLog;
 
 /** One copy of the learner's program, in a JVM of its own. */
 public interface Program extends AutoCloseable {
@@ -25,8 +26,13 @@ public interface Program extends AutoCloseable {
     /** Waits for its end, at most so long. */
     Optional<End> awaitEnd(Duration patience) throws InterruptedException;
 
-    /** What it has printed, its newest 64 KiB. */
+    /** The last lines that it has printed, up to 64 KiB. */
     String printed();
+
+    /** Its output and exceptions so far. It may wait for the program's JVM; if that does not answer, the end is missing. */
+    default ProgramLog log() {
+        return ProgramLog.EMPTY;
+    }
 
     /** Kills its JVM by SIGKILL; returns when the process is gone. */
     void kill() throws InterruptedException;

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.output.SourceLine;
 
 /** The steps of the case in which a search found a failure: numbered requests with their replies, and what happened between them. */
 public record Counterexample(List<Step> steps) {
@@ -32,7 +33,7 @@ public record Counterexample(List<Step> steps) {
     }
 
     /** @param number counts the requests; 0 for other steps */
-    public record Step(Kind kind, int number, String worker, String text, String reply) {}
+    public record Step(Kind kind, int number, String worker, String text, String reply, Optional<SourceLine> source) {}
 
     /** @param failure the indices of the events at which a check failed; empty unless the last of them is in a search's case */
     public static Optional<Counterexample> at(History history, List<Integer> failure) {
@@ -95,6 +96,7 @@ public record Counterexample(List<Step> steps) {
                 0,
                 "",
                 Sentence.of(template, skipped.size(), disturbances).toString(),
-                "");
+                "",
+                Optional.empty());
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.labs.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.search.Counterexample.Kind;
@@ -25,7 +26,8 @@ final class Steps {
 
     private void addIfOfProgram(Event event) {
         if (event instanceof Event.Requested request) {
-            steps.add(new Step(Kind.REQUEST, ++requests, request.worker(), request.describe(), request.reply()));
+            steps.add(new Step(
+                    Kind.REQUEST, ++requests, request.worker(), request.describe(), request.reply(), request.source()));
         } else if (event instanceof Event.Notified watch) {
             add(Kind.PROGRAM, watch.worker(), Sentence.of("watch event {0} {1}", watch.type(), watch.path()));
         } else if (event instanceof Event.Reported report) {
@@ -57,6 +59,6 @@ final class Steps {
     }
 
     private void add(Kind kind, String worker, Sentence text) {
-        steps.add(new Step(kind, 0, worker, text.toString().strip(), ""));
+        steps.add(new Step(kind, 0, worker, text.toString().strip(), "", Optional.empty()));
     }
 }

@@ -15,6 +15,9 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.output.ExceptionTrace;
+import quorumbook.labs.output.OutputEntry;
+import quorumbook.labs.output.SourceLine;
 
 /** One event of every kind. */
 final class Samples {
@@ -34,7 +37,10 @@ final class Samples {
         events.add(new Event.Called(NOON, "watcher 1", "watch", Event.CallEnd.TIMED_OUT, "", timeout));
         events.add(new Event.Awaited(NOON, "watcher 1", "value", "a", "b", Optional.empty()));
         events.add(new Event.Searched(NOON, List.of(new Event.SearchedCase("s1", Event.CaseOutcome.FAILED))));
-        events.add(new Event.Requested(NOON, "a", "getData", "/a", "", true, false, "NoNode"));
+        events.add(new Event.Requested(NOON, "a", "getData", "/a", "", true, false, "NoNode", Optional.empty()));
+        List<ExceptionTrace> trace = List.of(
+                new ExceptionTrace("IllegalStateException", List.of(new SourceLine("put", "a.jsh", 3, "fail();"))));
+        events.add(new Event.Output(NOON, "a", new OutputEntry(OutputEntry.Kind.CALLBACK, "", trace)));
         events.add(new Event.Notified(NOON, "a", "NodeDeleted", "/a"));
         events.add(new Event.Intervened(NOON, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "b")));
         events.add(new Event.Violated(NOON, Sentence.of("one entry"), Sentence.of("there are {0}", 2), timeout));

@@ -15,6 +15,7 @@ import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.engine.LearnerJava;
 import quorumbook.repl.engine.LearnerPrograms;
+import quorumbook.repl.engine.OpenedFiles;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.Result;
 import quorumbook.repl.engine.Variable;
@@ -151,6 +152,11 @@ public final class Interpreters implements AutoCloseable {
     /** Whether a stranger sent so much that the servers are not as good as new, however clean they look. */
     public boolean haveFilledServers() {
         return sandbox.filter(each -> each.ground().hasFilledServers()).isPresent();
+    }
+
+    /** Add a file before it is run, so that a failed check can name its lines. */
+    public OpenedFiles files() {
+        return programs.files();
     }
 
     /** Whether the Java interpreter has been opened. */

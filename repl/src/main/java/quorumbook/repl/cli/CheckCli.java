@@ -81,6 +81,7 @@ final class CheckCli implements Callable<Integer> {
                 () -> Submission.draw(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
         try (SubmissionRunner runner = SubmissionRunner.trusting(program, book)) {
             screen.busy("starting " + book.lab(id).orElseThrow().cluster().describe());
+            file.ifPresent(runner::nameFile);
             Examined examined = runner.runOnce(id, submission, drawn);
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());

@@ -42,7 +42,7 @@ final class CallEnds {
         return new End.Returned(text.equals("null") ? "" : text);
     }
 
-    private static String describe(Thrown thrown) {
+    static String describe(Thrown thrown) {
         String name = thrown.className();
         String simple = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
         return simple + thrown.message().map(text -> ": " + text).orElse("");

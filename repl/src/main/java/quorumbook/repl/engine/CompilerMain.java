@@ -75,6 +75,8 @@ public final class CompilerMain implements Errands {
             case UNFINISHED -> Wire.optional(reply, shell().unfinished(Text.read(asked)), Text::write);
             case VARIABLES -> Wire.list(reply, shell().variables(), Wire::variable);
             case SNIPPETS -> Wire.list(reply, shell().snippets(), Text::write);
+            case SNIPPET_LINE ->
+                Wire.optional(reply, shell().snippetLine(Text.read(asked), asked.readInt()), SnippetLine::write);
             case CLOSE -> {
                 session.ifPresent(Session::close);
                 session = Optional.empty();

@@ -21,6 +21,7 @@ import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Report;
@@ -34,7 +35,7 @@ final class Copy implements Program {
 
     private final String client;
     private final ChildJvm jvm;
-    private final Overheard overheard;
+    private final ReceivedLog log;
     private final Clock clock;
     private final Consumer<Report> sink;
     private final Consumer<Copy> closed;
@@ -45,17 +46,11 @@ final class Copy implements Program {
     private volatile CompletableFuture<End> over = new CompletableFuture<>();
     private volatile boolean killed;
 
-    private Copy(
-            String client,
-            WarmJvm warm,
-            CallCompiler compiler,
-            Clock clock,
-            Consumer<Report> sink,
-            Consumer<Copy> closed) {
+    private Copy(String client, WarmJvm warm, Task task, Clock clock, Consumer<Report> sink, Consumer<Copy> closed) {
         this.client = client;
-        this.compiler = compiler;
+        this.compiler = task.compiler();
         this.jvm = warm.jvm();
-        this.overheard = warm.overheard();
+        this.log = task.logs().open(warm, 0);
         this.clock = clock;
         this.sink = sink;
         this.closed = closed;
@@ -64,7 +59,7 @@ final class Copy implements Program {
     /** Starts it on a thread of its own and returns at once. */
     static Copy start(
             String client, WarmJvm warm, Task task, Clock clock, Consumer<Report> sink, Consumer<Copy> closed) {
-        Copy copy = new Copy(client, warm, task.compiler(), clock, sink, closed);
+        Copy copy = new Copy(client, warm, task, clock, sink, closed);
         warm.overheard().reportsGoTo(copy::reported);
         copy.begin(task.compiled(), Optional.of(task.connections()));
         return copy;
@@ -91,7 +86,7 @@ final class Copy implements Program {
     }
 
     /** What a copy is told: the addresses, then the program. */
-    record Task(Connections connections, Compiled compiled, CallCompiler compiler) {}
+    record Task(Connections connections, Compiled compiled, CallCompiler compiler, ReceivedLog.Factory logs) {}
 
     private void run(Compiled compiled, Optional<Connections> first) {
         try {
@@ -110,11 +105,12 @@ final class Copy implements Program {
     private End endOf(Compiled compiled, Optional<Connections> first) throws JvmEnded, IOException {
         if (first.isPresent()) {
             jvm.reach(first.get().reach(), first.get().ensemble());
+            define(Message.of(Op.OPEN_LOG, out -> {}));
             define(LearnerJvm.connection(first.get()));
         }
         for (byte[] each : compiled.definitions()) {
             if (defined.add(ByteBuffer.wrap(each))) {
-                define(each);
+                define(StopChecks.addTo(each));
             }
         }
         for (Compiled.Opening opening : compiled.openings()) {
@@ -189,7 +185,12 @@ final class Copy implements Program {
 
     @Override
     public String printed() {
-        return overheard.printed();
+        return log.printed();
+    }
+
+    @Override
+    public ProgramLog log() {
+        return log.fetch();
     }
 
     @Override

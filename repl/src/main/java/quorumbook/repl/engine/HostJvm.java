@@ -61,8 +61,8 @@ final class HostJvm {
         return warm.jvm();
     }
 
-    String printed() {
-        return warm.overheard().printed();
+    WarmJvm warm() {
+        return warm;
     }
 
     boolean hasRoom() {

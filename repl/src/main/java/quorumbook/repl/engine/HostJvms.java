@@ -20,6 +20,7 @@ final class HostJvms implements SharedJvm {
     private final Copy.CallCompiler compiler;
     private final Function<Reach, Connections> connections;
     private final Clock clock;
+    private final ReceivedLog.Factory logs;
     private final Consumer<HostJvms> onClose;
     private final Deque<HostJvm> hosts = new ConcurrentLinkedDeque<>();
     private volatile boolean closed;
@@ -31,11 +32,13 @@ final class HostJvms implements SharedJvm {
             Copy.CallCompiler compiler,
             Function<Reach, Connections> connections,
             Clock clock,
+            ReceivedLog.Factory logs,
             Consumer<HostJvms> onClose) {
         this.pool = pool;
         this.compiler = compiler;
         this.connections = connections;
         this.clock = clock;
+        this.logs = logs;
         this.onClose = onClose;
     }
 
@@ -62,7 +65,8 @@ final class HostJvms implements SharedJvm {
             throw new ClusterException("The check was stopped.");
         }
         HostJvm host = hosts.getLast();
-        HostedProgram program = new HostedProgram(host, ++lastId, client, connections.apply(reach), compiler, sink);
+        ReceivedLog log = logs.open(host.warm(), ++lastId);
+        HostedProgram program = new HostedProgram(host, lastId, client, connections.apply(reach), compiler, sink, log);
         host.open(lastId, program);
         return program;
     }

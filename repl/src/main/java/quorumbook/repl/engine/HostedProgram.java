@@ -14,6 +14,7 @@ import quorumbook.agent.InstanceCall;
 import quorumbook.agent.InstanceCall.Step;
 import quorumbook.agent.Reported;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.repl.engine.jvm.Ending;
@@ -26,6 +27,7 @@ final class HostedProgram implements Program {
     private final Connections connections;
     private final Copy.CallCompiler compiler;
     private final Consumer<Reported> sink;
+    private final ReceivedLog log;
 
     // Used by one call at a time.
     private final Set<ByteBuffer> defined = new HashSet<>();
@@ -41,13 +43,15 @@ final class HostedProgram implements Program {
             String client,
             Connections connections,
             Copy.CallCompiler compiler,
-            Consumer<Reported> sink) {
+            Consumer<Reported> sink,
+            ReceivedLog log) {
         this.host = host;
         this.id = id;
         this.client = client;
         this.connections = connections;
         this.compiler = compiler;
         this.sink = sink;
+        this.log = log;
     }
 
     Connections connections() {
@@ -135,10 +139,14 @@ final class HostedProgram implements Program {
         return CallEnds.await(current, timeout);
     }
 
-    /** The output of all instances in its JVM. */
+    @Override
+    public ProgramLog log() {
+        return log.fetch();
+    }
+
     @Override
     public String printed() {
-        return host.printed();
+        return log.printed();
     }
 
     @Override

@@ -140,6 +140,10 @@ public final class LearnerJava implements AutoCloseable {
         jvm.stopEndsProgram(ends);
     }
 
+    Optional<SnippetLine> snippetLine(String className, int line) {
+        return locked(() -> closed ? Optional.empty() : session.snippetLine(className, line));
+    }
+
     /** Stops the snippet that runs now, if one does, and tells whether one did. Returns at once. */
     public boolean interrupt() {
         Optional<Run> run = current;

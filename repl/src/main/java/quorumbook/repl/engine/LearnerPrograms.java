@@ -23,6 +23,7 @@ import quorumbook.labs.program.SharedJvm;
 public final class LearnerPrograms implements AutoCloseable {
     private final WarmPool pool;
     private final Supplier<LearnerJava> java;
+    private final OpenedFiles files = new OpenedFiles();
 
     private final List<HostJvms> shared = new CopyOnWriteArrayList<>();
     // Guarded by this.
@@ -33,6 +34,11 @@ public final class LearnerPrograms implements AutoCloseable {
     public LearnerPrograms(WarmPool pool, Supplier<LearnerJava> java) {
         this.pool = pool;
         this.java = java;
+    }
+
+    /** The files whose lines the programs' stack frames refer to. */
+    public OpenedFiles files() {
+        return files;
     }
 
     /** Those of one attempt: its values are given to each copy, its clock stamps what they report. */
@@ -49,17 +55,18 @@ public final class LearnerPrograms implements AutoCloseable {
         Function<Reach, Connections> connections =
                 reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
         Copy.CallCompiler compiler = call -> java.get().compile(call);
+        ReceivedLog.Factory logs = ReceivedLog.factory(clock, () -> new SourceMap(java.get(), files));
         return new Programs() {
             @Override
             public Program start(String client, Reach reach, String call, Consumer<Report> sink)
                     throws NotRunnableException {
-                Copy.Task task = new Copy.Task(connections.apply(reach), compiler.compile(call), compiler);
+                Copy.Task task = new Copy.Task(connections.apply(reach), compiler.compile(call), compiler, logs);
                 return LearnerPrograms.this.start(client, task, clock, sink);
             }
 
             @Override
             public SharedJvm share() {
-                HostJvms hosts = new HostJvms(pool, compiler, connections, clock, LearnerPrograms.this::closed);
+                HostJvms hosts = new HostJvms(pool, compiler, connections, clock, logs, LearnerPrograms.this::closed);
                 shared.add(hosts);
                 return hosts;
             }

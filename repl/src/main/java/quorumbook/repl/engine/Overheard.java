@@ -1,18 +1,18 @@
 package quorumbook.repl.engine;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import quorumbook.agent.InstanceResult;
+import quorumbook.agent.LogBatch;
 import quorumbook.agent.Reported;
 import quorumbook.repl.engine.jvm.Ending;
 import quorumbook.repl.engine.jvm.Listener;
 
-/** What a copy of a program says: its print's newest 64 KiB are kept, its reports passed on; nobody types for it. */
+/** Passes on the reports, results and logs of a JVM of workers. Its standard input is empty. */
 final class Overheard implements Listener {
-    private static final int KEPT = 64 * 1024;
-
-    // Guarded by itself.
-    private final StringBuilder printed = new StringBuilder();
+    private final Map<Integer, ReceivedLog> logs = new ConcurrentHashMap<>();
     private volatile Consumer<Reported> reports = reported -> {};
 
     private volatile Consumer<InstanceResult> results = result -> {};
@@ -25,25 +25,23 @@ final class Overheard implements Listener {
         reports = listener;
     }
 
-    String printed() {
-        synchronized (printed) {
-            return printed.toString();
-        }
+    void logGoesTo(int instance, ReceivedLog log) {
+        logs.put(instance, log);
+    }
+
+    @Override
+    public void log(LogBatch batch) {
+        Optional.ofNullable(logs.get(batch.instance())).ifPresent(log -> log.add(batch));
     }
 
     @Override
     public void out(String text) {
-        synchronized (printed) {
-            printed.append(text);
-            if (printed.length() > KEPT) {
-                printed.delete(0, printed.length() - KEPT);
-            }
-        }
+        // A worker prints to its log.
     }
 
     @Override
     public void err(String text) {
-        out(text);
+        // A worker prints to its log.
     }
 
     @Override

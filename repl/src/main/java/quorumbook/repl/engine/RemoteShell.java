@@ -142,6 +142,15 @@ final class RemoteShell implements Shell {
                 .orElse(List.of());
     }
 
+    @Override
+    public Optional<SnippetLine> snippetLine(String className, int line) {
+        return ask(Request.SNIPPET_LINE, out -> {
+                    Text.write(out, className);
+                    out.writeInt(line);
+                })
+                .flatMap(reply -> read(reply, in -> Wire.optional(in, SnippetLine::read)));
+    }
+
     /** Nobody writes a submission here. */
     @Override
     public List<String> definitions() {

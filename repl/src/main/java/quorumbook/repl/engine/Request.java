@@ -16,5 +16,6 @@ enum Request {
     UNFINISHED,
     VARIABLES,
     SNIPPETS,
+    SNIPPET_LINE,
     CLOSE
 }

@@ -332,6 +332,16 @@ final class Session implements Shell {
     }
 
     @Override
+    public Optional<SnippetLine> snippetLine(String className, int line) {
+        return SnippetLine.find(
+                shell.snippets()
+                        .filter(each -> !isPreloaded(each) && shell.status(each) == Status.VALID)
+                        .map(shell.sourceCodeAnalysis()::wrapper),
+                className,
+                line);
+    }
+
+    @Override
     public List<Explanation> explain(String source, int cursor) {
         return new Explaining(shell.sourceCodeAnalysis(), Sources.of(libraries.jars())).at(source, cursor);
     }

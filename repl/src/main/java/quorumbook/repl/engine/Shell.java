@@ -87,6 +87,9 @@ interface Shell extends AutoCloseable {
     /** Those definitions that the source uses, directly or through others. */
     List<String> definitionsUsedBy(String source);
 
+    /** The line of the learner's snippet that became this line of a generated class, if that is certain. */
+    Optional<SnippetLine> snippetLine(String className, int line);
+
     List<Completion> complete(String source, int cursor);
 
     List<Explanation> explain(String source, int cursor);

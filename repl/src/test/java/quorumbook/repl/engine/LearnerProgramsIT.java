@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import quorumbook.agent.LogTail;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.NotRunnableException;
@@ -369,7 +370,7 @@ final class LearnerProgramsIT {
 
         try (Program program = start("flood()")) {
             assertThat(end(program)).isEqualTo(new End.Returned(""));
-            assertThat(program.printed()).hasSize(64 * 1024).endsWith("line 49999\n");
+            assertThat(program.printed()).hasLineCount(LogTail.MAX_LINES).endsWith("line 49999\n");
         }
     }
 

@@ -171,17 +171,23 @@ public final class AddABroker extends Exercise {
                                 "each broker leads 1 to 3 partitions",
                                 e -> balanced(e, "leaders", Placement::leaders, 2))
                         .after(replicas),
-                check(
-                                "throttle-was-removed",
-                                "no replication throttle is left",
-                                e -> e.get(Placement.THROTTLED).isEmpty()
-                                        ? pass("no throttle")
-                                        : e.expected("no replication throttle")
-                                                .see("kafka-configs --describe --entity-type brokers")
-                                                .actual(
-                                                        "still throttled: {0}. --verify removes the throttle once the move is complete",
-                                                        e.get(Placement.THROTTLED)))
+                check("throttle-was-removed", "no replication throttle is left", AddABroker::unthrottled)
                         .after(replicas));
+    }
+
+    /** {@code --verify} clears the topic's throttle, so it is the remedy only while that is set. */
+    private static Verdict unthrottled(Evidence evidence) {
+        List<String> throttled = evidence.get(Placement.THROTTLED);
+        if (throttled.isEmpty()) {
+            return pass("no throttle");
+        }
+        return evidence.expected("no replication throttle")
+                .see("kafka-configs --describe --entity-type brokers")
+                .actual(
+                        throttled.contains(evidence.given("orders"))
+                                ? "still throttled: {0}. --verify removes the throttle once the move is complete"
+                                : "the topic has no throttle, but a throttled rate is still set for {0}, on each broker or as the default of all (--entity-default). --verify leaves a default in place; kafka-configs --alter --delete-config removes it",
+                        throttled);
     }
 
     private static Verdict prediction(Evidence evidence) {

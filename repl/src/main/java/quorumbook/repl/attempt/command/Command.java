@@ -61,7 +61,7 @@ public enum Command {
             Group.SERVERS,
             Scope.EVERYWHERE,
             Kind.SERVER_CONTROL),
-    LOGS("/logs NODE [LINES]", "show the last lines of a server's log", Group.SERVERS, Scope.EVERYWHERE),
+    LOGS("/logs NODE [LINES]", "show a server's log or a worker's output", Group.SERVERS, Scope.EVERYWHERE),
     PROGRESS("/progress", "show your checks and hints for each exercise", Group.HANDING_IN, Scope.PROMPT),
     VARS("/vars", "show the given values and your Java variables", Group.CODE, Scope.PROMPT),
     LIST("/list", "show the Java that you have defined", Group.CODE, Scope.PROMPT),

@@ -1,24 +1,36 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.FailureDetails;
 
 /** How a report looks: each claim with its verdict; what failed with expected, actual and the command that shows it. */
 public final class Verdicts {
     private static final int INDENT = 12;
-    private static final int MOST_MOMENTS = 4;
+    private static final String TIMELINE = "/timeline";
+    private static final int COLUMNS = 80;
+
+    /** Of 24; the next prompt and the status line take the others. */
+    private static final int SCREEN_ROWS = 22;
+
+    private static final int MIN_EXAMPLE_ROWS = 4;
 
     private Verdicts() {}
 
@@ -29,7 +41,7 @@ public final class Verdicts {
     /** @param moments the numbers of the moments of the timeline in which a claim broke */
     static Page page(Report report, Function<Judged, List<Integer>> moments) {
         return Page.writing()
-                .page(claims(report, moments))
+                .page(claims(report, (judged, details) -> seeAtPrompt(judged, details, moments.apply(judged))))
                 .gap()
                 .page(closing(report))
                 .done();
@@ -40,6 +52,16 @@ public final class Verdicts {
      * were skipped are only counted.
      */
     public static Page brief(Report report, Function<Judged, List<Integer>> moments) {
+        int rows = ExampleText.SCREEN_ROWS;
+        Page page = brief(report, moments, rows);
+        while (rows > MIN_EXAMPLE_ROWS
+                && new PageWriter(Look.plain()).rows(page, COLUMNS).size() > SCREEN_ROWS) {
+            page = brief(report, moments, --rows);
+        }
+        return page;
+    }
+
+    private static Page brief(Report report, Function<Judged, List<Integer>> moments, int exampleRows) {
         Page.Writing page = Page.writing();
         Optional<Judged> first = report.judged().stream()
                 .filter(each ->
@@ -47,7 +69,8 @@ public final class Verdicts {
                 .findFirst();
         int skipped = 0;
         boolean shortened = false;
-        ExampleText example = first.map(judged -> example(report, judged)).orElse(new ExampleText(List.of()));
+        ExampleText example =
+                first.map(judged -> example(report, judged, exampleRows)).orElse(new ExampleText(List.of()));
         List<Judged> passed = report.judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Pass)
                 .toList();
@@ -58,8 +81,9 @@ public final class Verdicts {
         }
         for (Judged judged : listed) {
             if (first.equals(Optional.of(judged))) {
-                claim(page, judged, Reasons.SAID);
-                where(page, moments.apply(judged));
+                FailureDetails details = details(report, judged, FailureDetails.Size.SCREEN);
+                claim(page, judged);
+                reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
                 show(page, example);
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
@@ -90,31 +114,67 @@ public final class Verdicts {
                 .done();
     }
 
-    /** The claims alone, without a word to the learner. */
+    /** The claims alone, without advice that needs a prompt. */
     public static Page claims(Report report) {
-        return claims(report, judged -> List.of());
+        return claims(report, (judged, details) -> withoutPrompt(judged.verdict()));
     }
 
-    private static Page claims(Report report, Function<Judged, List<Integer>> moments) {
+    /** @param advised the verdict with the advice that fits where the page is shown */
+    private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> advised) {
         Page.Writing page = Page.writing();
-        List<Judged> judged = report.judged();
-        for (int each = 0; each < judged.size(); each++) {
-            boolean saidBelow = each + 1 < judged.size()
-                    && judged.get(each).verdict().equals(judged.get(each + 1).verdict());
-            claim(page, judged.get(each), saidBelow ? Reasons.SAID_BELOW : Reasons.SAID);
-            if (!saidBelow) {
-                where(page, moments.apply(judged.get(each)));
-                show(page, example(report, judged.get(each)));
+        List<Judged> all = report.judged();
+        Set<FailureDetails> shown = new HashSet<>();
+        for (int index = 0; index < all.size(); index++) {
+            Judged judged = all.get(index);
+            claim(page, judged);
+            // Checks with the same reason give it once, below the last of them.
+            if (index + 1 == all.size()
+                    || !judged.verdict().equals(all.get(index + 1).verdict())) {
+                FailureDetails details = details(report, judged, FailureDetails.Size.PAGE);
+                reasons(page, advised.apply(judged, details), shown.add(details) ? details : FailureDetails.NONE);
+                show(page, example(report, judged, ExampleText.SCREEN_ROWS));
             }
         }
         return page.page(caseCount(report)).done();
     }
 
-    private static ExampleText example(Report report, Judged judged) {
+    /** Adds the moment of the failure and the worker's log to the commands that show it. */
+    private static Verdict seeAtPrompt(Judged judged, FailureDetails details, List<Integer> moments) {
+        if (!(judged.verdict() instanceof Verdict.Fail fail)) {
+            return judged.verdict();
+        }
+        List<String> commands = new ArrayList<>(List.of(fail.see()));
+        if (!moments.isEmpty()) {
+            commands.remove(TIMELINE);
+            commands.add(TIMELINE + " " + moments.get(0));
+        }
+        details.worker().ifPresent(worker -> commands.add("/logs " + WorkerOutput.argument(worker)));
+        return Verdict.fail(
+                fail.expected(),
+                fail.actual(),
+                commands.stream()
+                        .reduce((one, other) -> Message.of("{0}  or  {1}", one, other))
+                        .orElseThrow());
+    }
+
+    private static Verdict withoutPrompt(Verdict verdict) {
+        if (verdict instanceof Verdict.Fail fail) {
+            return Verdict.fail(fail.expected(), PromptAdvice.actual(fail.actual()), PromptAdvice.see(fail.see()));
+        }
+        return verdict instanceof Verdict.Unknown unknown
+                ? Verdict.unknown(unknown.why(), PromptAdvice.next(unknown.next()))
+                : verdict;
+    }
+
+    private static FailureDetails details(Report report, Judged judged, FailureDetails.Size size) {
+        return judged.verdict() instanceof Verdict.Fail fail
+                ? FailureDetails.of(report.history(), fail.events(), size)
+                : FailureDetails.NONE;
+    }
+
+    private static ExampleText example(Report report, Judged judged, int rows) {
         return ExampleText.of(
-                report.history(),
-                judged.verdict() instanceof Verdict.Fail fail ? fail.events() : List.of(),
-                ExampleText.SCREEN_ROWS);
+                report.history(), judged.verdict() instanceof Verdict.Fail fail ? fail.events() : List.of(), rows);
     }
 
     private static void show(Page.Writing page, ExampleText example) {
@@ -136,47 +196,28 @@ public final class Verdicts {
                 : Page.empty();
     }
 
-    /** Whether a verdict's reason is said, or is the same as that of the next. */
-    private enum Reasons {
-        SAID,
-        SAID_BELOW
-    }
-
-    private static void claim(Page.Writing page, Judged judged, Reasons reasons) {
+    private static void claim(Page.Writing page, Judged judged) {
         Verdict verdict = judged.verdict();
         page.indented(
                 2,
                 mark(verdict),
                 Span.plain(" " + judged.check().claim() + "  "),
                 Span.faint(judged.check().id()));
-        if (reasons == Reasons.SAID_BELOW) {
-            return;
-        }
+    }
+
+    private static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
         if (verdict instanceof Verdict.Fail fail) {
             row(page, "expected", Span.plain(fail.expected()));
             row(page, "actual", Span.bad(fail.actual()));
-            row(page, "see", Span.code(fail.see()));
+            details.rows().forEach(each -> row(page, each.label(), Span.plain(each.text())));
+            if (!fail.see().isEmpty()) {
+                row(page, "see", Span.code(fail.see()));
+            }
         } else if (verdict instanceof Verdict.Unknown unknown) {
             row(page, "unknown", Span.warning(unknown.why()));
             row(page, "next", Span.plain(unknown.next()));
         } else if (verdict instanceof Verdict.Skipped skipped) {
             row(page, "skipped", Span.faint(skipped.why()));
-        }
-    }
-
-    private static void where(Page.Writing page, List<Integer> moments) {
-        if (!moments.isEmpty()) {
-            String others = moments.stream()
-                    .skip(1)
-                    .limit(MOST_MOMENTS)
-                    .map(number -> ", " + number)
-                    .collect(Collectors.joining());
-            String numbers = others.isEmpty() ? "moment " + moments.get(0) : "moments " + moments.get(0) + others;
-            page.indented(
-                    INDENT,
-                    Span.faint(padded("where")),
-                    Span.code("/timeline " + moments.get(0)),
-                    Span.faint("  it broke at " + numbers));
         }
     }
 

@@ -10,11 +10,15 @@ final class Allowance {
     /** In bytes: what is not printed makes work here, however short it is. */
     private static final int COST_OF_A_FRAME = 1024;
 
+    /** The agent sends far less, however much a worker prints. */
+    private static final long MAX_LOG_BYTES = 64L << 20;
+
     private final Ground ground;
     private final Bounds bounds;
     private final Runnable kill;
     // Touched by the thread that hears frames alone.
     private long heard;
+    private long logged;
     // Touched by the thread that hears standard error alone.
     private long complained;
     private volatile Optional<Limit> limit = Optional.empty();
@@ -47,6 +51,10 @@ final class Allowance {
 
     /** Tells whether the frame may be taken as well. */
     boolean takes(Frame frame) {
+        if (frame.channel() == Channel.LOG) {
+            logged += frame.payload().length + COST_OF_A_FRAME;
+            return mayGoOn(logged <= Math.max(MAX_LOG_BYTES, bounds.mostOutput()), Limit.OUTPUT);
+        }
         boolean printed = frame.channel() == Channel.OUT || frame.channel() == Channel.ERR;
         heard += frame.payload().length + (printed ? 0 : COST_OF_A_FRAME);
         return mayGoOn(heard <= bounds.mostOutput(), Limit.OUTPUT);

@@ -1,6 +1,7 @@
 package quorumbook.repl.engine.jvm;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -152,6 +153,20 @@ public final class ChildJvm implements AutoCloseable {
         } catch (IOException e) {
             cell.kill();
         }
+    }
+
+    /** Asks for a worker's log, which the listener gets. Returns at once, even if the JVM reads nothing. */
+    public void requestLog(int instance) {
+        DaemonThreads.start("child-jvm-log", () -> {
+            try {
+                frames.write(
+                        Channel.LOG,
+                        ByteBuffer.allocate(Integer.BYTES).putInt(instance).array());
+            } catch (IOException e) {
+                // The JVM has ended, which its calls report.
+                return;
+            }
+        });
     }
 
     public void kill() {

@@ -9,6 +9,7 @@ import quorumbook.agent.Frame;
 import quorumbook.agent.FrameInput;
 import quorumbook.agent.FrameOutput;
 import quorumbook.agent.InstanceResult;
+import quorumbook.agent.LogBatch;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
 
@@ -91,6 +92,7 @@ final class Hearing {
             case REPORT -> allowance.mayGoOn(attendant.report(frame.payload()), Limit.OUTPUT);
             case ASK -> allowance.mayGoOn(attendant.question(), Limit.OUTPUT);
             case RESULT -> listener.result(InstanceResult.read(frame.payload()));
+            case LOG -> listener.log(LogBatch.read(frame.payload()));
             case LEAVING -> leave();
             default -> throw new IOException("not for a workbook: " + frame.channel());
         }

@@ -2,6 +2,7 @@ package quorumbook.repl.engine.jvm;
 
 import java.util.Optional;
 import quorumbook.agent.InstanceResult;
+import quorumbook.agent.LogBatch;
 import quorumbook.agent.Reported;
 
 /** Hears what a JVM says by itself. Called on threads of the JVM's connection; must not wait for the JVM. */
@@ -23,4 +24,7 @@ public interface Listener {
 
     /** A call has ended in an instance. Only the JVMs of a fault search have instances. */
     default void result(InstanceResult result) {}
+
+    /** Only the JVMs of workers have logs. */
+    default void log(LogBatch batch) {}
 }

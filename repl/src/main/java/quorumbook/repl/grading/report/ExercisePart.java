@@ -11,8 +11,10 @@ import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.page.timeline.Break;
 import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.FailureDetails;
 import quorumbook.repl.page.timeline.HtmlTimeline;
 import quorumbook.repl.page.timeline.Moment;
+import quorumbook.repl.page.timeline.OutputText;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** One exercise of one learner: the verdict, what stood in the way, each claim, the course of it, and what was printed. */
@@ -54,6 +56,19 @@ public final class ExercisePart {
                 .map(history -> ExampleText.of(history, check.events(), ExampleText.PAGE_ROWS)
                         .text())
                 .orElse("");
+    }
+
+    /** The exceptions and last printed lines of a failed check. */
+    public List<FailureDetails.Row> details(CheckResult check) {
+        return stored.history()
+                .map(history -> FailureDetails.of(history, check.events(), FailureDetails.Size.PAGE)
+                        .rows())
+                .orElse(List.of());
+    }
+
+    /** What the workers printed and threw, in order. */
+    public String workerOutput() {
+        return String.join("\n", stored.history().map(OutputText::of).orElse(List.of()));
     }
 
     public String about() {

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.run;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ public final class SubmissionRunner implements Runner {
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-time-limit"));
     private volatile boolean keepsSpare;
+    private volatile String fileName = "";
 
     /** @param interpreters creates those of one submission, inside or outside the sandbox */
     public SubmissionRunner(
@@ -81,6 +83,11 @@ public final class SubmissionRunner implements Runner {
     public SubmissionRunner withSparesFor(Jobs jobs) {
         keepsSpare = jobs.haveSpares();
         return this;
+    }
+
+    /** Failed checks name this file with its lines, instead of the lines alone. */
+    public void nameFile(Path file) {
+        fileName = String.valueOf(file.getFileName());
     }
 
     @Override
@@ -157,6 +164,7 @@ public final class SubmissionRunner implements Runner {
             AttemptSession session, TimedInputs inputs, String submission, BoundedScreen screen, Laps laps)
             throws InterruptedException {
         Attempt attempt = session.attemptNow().orElseThrow();
+        session.interpreters().files().add(fileName, submission);
         long start = System.nanoTime();
         boolean returned = runInputs(inputs, submission);
         laps.lap(Stage.SUBMISSION);

@@ -10,12 +10,16 @@ import java.util.Set;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Position;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.output.OutputEntry;
 
 /**
  * Tells what clients ask for and what becomes of it. An operation is told at its end, in one moment; its beginning has a
  * moment of its own only if something else happened meanwhile that is no operation.
  */
 final class Clients {
+    private static final int MAX_OUTPUT_WIDTH = 120;
+
     private final Stretches stretches;
     private final Map<Long, Event.Invoked> begun = new HashMap<>();
     private final Set<Integer> toldAtTheEnd = new HashSet<>();
@@ -36,7 +40,7 @@ final class Clients {
                     toldAtTheEnd.add(from);
                     quiet.add(ended.operation());
                 }
-            } else {
+            } else if (!(event instanceof Event.Output)) {
                 lastOther = index;
             }
         }
@@ -81,7 +85,25 @@ final class Clients {
         return ofWorker(event).or(() -> holding(event)).or(() -> SearchMarks.of(event));
     }
 
+    private static Mark ofOutput(Event.Output output) {
+        OutputEntry entry = output.entry();
+        String text = OutputText.headline(entry, MAX_OUTPUT_WIDTH);
+        String words = entry.exception().stream()
+                .flatMap(trace -> trace.frames().stream())
+                .findFirst()
+                .map(frame -> Message.of(
+                        "{0}: {1}, at {2}", output.worker(), text, OutputText.frame(frame, MAX_OUTPUT_WIDTH)))
+                .orElseGet(() -> Message.of(
+                        entry.kind() == OutputEntry.Kind.LINE ? "{0} printed: {1}" : "{0}: {1}",
+                        output.worker(),
+                        text));
+        return Mark.of(Lane.client(output.worker()), entry.exception().isEmpty() ? Sign.USED : Sign.REFUSED, words);
+    }
+
     private static Optional<Mark> ofWorker(Event event) {
+        if (event instanceof Event.Output output) {
+            return Optional.of(ofOutput(output));
+        }
         if (event instanceof Event.Reported report) {
             return Optional.of(Mark.of(
                     Lane.client(report.worker()),

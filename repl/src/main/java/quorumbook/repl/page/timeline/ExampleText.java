@@ -1,10 +1,13 @@
 package quorumbook.repl.page.timeline;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
@@ -20,6 +23,7 @@ public record ExampleText(List<Line> lines) {
     private static final int NUMBER_WIDTH = 5;
     private static final int MAX_WORKER_WIDTH = 14;
     private static final int REPLY_WIDTH = 18;
+    private static final int MAX_SOURCE_WIDTH = 20;
 
     /** What makes a path unique for its attempt, trial and case: {@code /orders-4f2a-1-17}. */
     private static final Pattern CASE_SUFFIX = Pattern.compile("-[0-9a-f]{4}-\\d+-\\d+\\b");
@@ -43,16 +47,47 @@ public record ExampleText(List<Line> lines) {
         int workerWidth = workers.size() < 2 ? 0 : Math.min(MAX_WORKER_WIDTH, widest(workers.stream())) + 2;
         List<Step> requests =
                 steps.stream().filter(step -> step.kind() == Kind.REQUEST).toList();
+        // A class may be one of several files, even if all of these requests come from it.
+        boolean oneFile = requests.stream()
+                        .flatMap(step -> step.source().stream())
+                        .map(SourceLine::file)
+                        .distinct()
+                        .count()
+                < 2;
+        Function<Step, String> source = step -> step.source()
+                .map(line -> oneFile && !line.file().endsWith(".java") ? source(line) : sourceWithFile(line))
+                .orElse("");
+        int sourceWidth = widest(requests.stream().map(source));
+        int width = sourceWidth == 0 ? WIDTH : WIDTH - sourceWidth - 2;
+        int replyWidth = widest(requests.stream().map(Step::reply));
         int requestWidth = Math.min(
                 widest(requests.stream().map(Step::text)) + 2,
-                WIDTH
-                        - NUMBER_WIDTH
-                        - workerWidth
-                        - Math.min(REPLY_WIDTH, widest(requests.stream().map(Step::reply))));
+                width - NUMBER_WIDTH - workerWidth - Math.min(REPLY_WIDTH, replyWidth));
+        int sourceColumn = Math.min(width, NUMBER_WIDTH + workerWidth + requestWidth + replyWidth) + 2;
         return new ExampleText(steps.stream()
-                .map(step -> new Line(
-                        step.kind(), cut(line(step, workerWidth, requestWidth).stripTrailing(), WIDTH)))
+                .map(step -> {
+                    String text = line(step, workerWidth, requestWidth).stripTrailing();
+                    String from = source.apply(step);
+                    return new Line(
+                            step.kind(),
+                            from.isEmpty() ? cut(text, WIDTH) : Message.of("{0}{1}", column(text, sourceColumn), from));
+                })
                 .toList());
+    }
+
+    /** Typed code has no line numbers. The timeline has room for the line's text. */
+    private static String source(SourceLine line) {
+        if (line.line() > 0) {
+            return Message.of("line {0}", line.line());
+        }
+        return line.method().isEmpty() ? "" : cut(brief(line.method()), MAX_SOURCE_WIDTH - 2) + "()";
+    }
+
+    private static String sourceWithFile(SourceLine line) {
+        String number = ":" + line.line();
+        return line.file().isEmpty() || line.line() == 0
+                ? source(line)
+                : cut(brief(line.file().replaceFirst("\\.java$", "")), MAX_SOURCE_WIDTH - number.length()) + number;
     }
 
     private static String line(Step step, int workerWidth, int requestWidth) {

@@ -2,18 +2,27 @@ package quorumbook.repl.page.timeline;
 
 import java.util.Optional;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Message;
 
 /** The timeline's marks for a fault search, and for the steps of its failing case. */
 final class SearchMarks {
+    private static final int MAX_SOURCE_WIDTH = 80;
+
     private SearchMarks() {}
 
     static Optional<Mark> of(Event event) {
         if (event instanceof Event.Requested request) {
-            String template = request.reply().isEmpty() ? "%s: %s" : "%s: %s → %s";
+            String words = Message.of(
+                    request.reply().isEmpty() ? "{0}: {1}" : "{0}: {1} → {2}",
+                    request.worker(),
+                    request.describe(),
+                    request.reply());
             return Optional.of(Mark.of(
                     Lane.client(request.worker()),
                     request.ok() ? Sign.ACKNOWLEDGED : Sign.REFUSED,
-                    template.formatted(request.worker(), request.describe(), request.reply())));
+                    request.source()
+                            .map(line -> Message.of("{0}, at {1}", words, OutputText.frame(line, MAX_SOURCE_WIDTH)))
+                            .orElse(words)));
         }
         if (event instanceof Event.Notified watch) {
             return Optional.of(Mark.of(

@@ -9,10 +9,13 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
-/** An attempt as lanes: every event of its history stands in one of the moments, and nothing else does. */
+/** An attempt as lanes: every event of its history stands in one of the moments, except the beginning of long output. */
 public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> stretches, List<Trouble> troubles) {
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
+
+    /** More would hide what else happened. The workers' logs have the rest. */
+    private static final int MAX_OUTPUT = 100;
 
     public Timeline {
         lanes = List.copyOf(lanes);
@@ -23,7 +26,10 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
 
     /** Of a history whose events may stand in any order, and of the claims that did not hold. */
     public static Timeline of(History history, List<Break> breaks) {
-        List<Event> events = history.events().stream()
+        List<Event.Output> output = history.all(Event.Output.class);
+        List<Event> events = Stream.concat(
+                        history.events().stream().filter(event -> !(event instanceof Event.Output)),
+                        output.stream().skip(Math.max(0, output.size() - MAX_OUTPUT)))
                 .sorted(Comparator.comparing(Event::at))
                 .toList();
         Telling telling = new Telling(new History(history.given(), events), breaks);

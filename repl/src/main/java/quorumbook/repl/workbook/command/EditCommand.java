@@ -93,6 +93,7 @@ final class EditCommand implements CommandHandler<Workbook> {
                     "Nothing was saved, so nothing was run. If no editor opened, write a file and run it with /open FILE.");
         }
         if (!words.isEmpty()) {
+            workbook.session().interpreters().files().add(words.path(), text.get());
             Files.writeString(words.path(), text.get(), StandardCharsets.UTF_8);
             return Reply.run(text.get());
         }

@@ -20,7 +20,9 @@ final class OpenCommand implements CommandHandler<Workbook> {
         }
         Path file = words.path();
         try {
-            return Reply.run(SavedText.read(file));
+            String text = SavedText.read(file);
+            workbook.session().interpreters().files().add(file, text);
+            return Reply.run(text);
         } catch (NoSuchFileException e) {
             return Reply.refused(Message.of("There is no file {0}.", file));
         } catch (IOException e) {

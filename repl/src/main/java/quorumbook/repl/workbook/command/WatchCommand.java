@@ -64,6 +64,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                             "{0}, {1} lines, from the exercise's beginning:",
                             file, latest.lines().count()))));
             workbook.navigator().reset();
+            workbook.session().interpreters().files().add(file, latest);
             return Optional.of(latest + "\n/check\n");
         }
 

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook.web;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.FailureDetails;
 
 /** The last check, with a link from each failed claim to its frame. */
 public record CheckView(String outcome, String summary, List<Claim> claims) {
@@ -50,10 +52,7 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                     "fail",
                     "✗",
                     text,
-                    List.of(
-                            Map.entry("expected", fail.expected()),
-                            Map.entry("actual", fail.actual()),
-                            Map.entry("see", fail.see())),
+                    details(report, fail),
                     frame,
                     ExampleText.of(report.history(), fail.events(), ExampleText.SCREEN_ROWS)
                             .text());
@@ -70,6 +69,16 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
         return verdict instanceof Verdict.Pass
                 ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), "")
                 : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), "");
+    }
+
+    private static List<Map.Entry<String, String>> details(Report report, Verdict.Fail fail) {
+        List<Map.Entry<String, String>> rows =
+                new ArrayList<>(List.of(Map.entry("expected", fail.expected()), Map.entry("actual", fail.actual())));
+        FailureDetails.of(report.history(), fail.events(), FailureDetails.Size.SCREEN)
+                .rows()
+                .forEach(row -> rows.add(Map.entry(row.label(), row.text())));
+        rows.add(Map.entry("see", fail.see()));
+        return rows;
     }
 
     /** The last frame that is not later than the failure's last event. */

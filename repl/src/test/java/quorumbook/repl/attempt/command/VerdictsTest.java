@@ -24,7 +24,7 @@ class VerdictsTest {
     @Test
     void aFailPointsAtTheMomentsInWhichItBroke() {
         assertThat(Verdicts.page(REPORT, judged -> List.of(14, 31)).plainText())
-                .contains("  see       zk ls /\n  where     /timeline 14  it broke at moments 14, 31");
+                .contains("  see       zk ls /  or  /timeline 14\n");
     }
 
     @Test

@@ -153,7 +153,7 @@ class ReportPagesTest {
                 out, Handmade.scored(one, other), each -> Optional.of(story.history()), Optional.empty());
 
         Document page = parsed(files.get(1));
-        assertThat(text(page)).contains("it broke at moment 2", "it broke at moment 1, moment 3");
+        assertThat(text(page)).contains("moment 2", "moment 1, moment 3");
         List<String> ids = attributes(page, "*", "id");
         assertThat(ids).doesNotHaveDuplicates();
         assertThat(attributes(page, "a", "href"))
@@ -171,7 +171,7 @@ class ReportPagesTest {
                         out, Handmade.scored(result), each -> Optional.of(story.history()), Optional.empty())
                 .get(1);
 
-        assertThat(text(page)).contains("2000 moments, too many to be drawn").doesNotContain("it broke at");
+        assertThat(text(page)).contains("2000 moments, too many to be drawn").doesNotContainPattern("where\\s*moment");
         assertThat(Files.size(page)).isLessThan(100_000);
     }
 

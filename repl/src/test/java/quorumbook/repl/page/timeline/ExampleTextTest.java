@@ -19,7 +19,7 @@ class ExampleTextTest {
             new Event.Intervened(AT, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "server 1"));
 
     private static Event request(String operation, String path, String reply) {
-        return new Event.Requested(AT, "client", operation, path, "", false, true, reply);
+        return new Event.Requested(AT, "client", operation, path, "", false, true, reply, Optional.empty());
     }
 
     private static ExampleText example(Event.CaseOutcome outcome, List<Event> steps) {

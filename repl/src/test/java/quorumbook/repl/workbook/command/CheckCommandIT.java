@@ -16,6 +16,6 @@ class CheckCommandIT extends AtThePrompt {
         assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
 
         assertThat(screen.phases()).contains("checking: other clients may write first");
-        assertThat(screen.text()).containsPattern("where +/timeline [0-9]+ +it broke at moment [0-9]+");
+        assertThat(screen.text()).containsPattern("see .*/timeline [0-9]+");
     }
 }

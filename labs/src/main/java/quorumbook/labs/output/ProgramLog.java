@@ -1,0 +1,29 @@
+package quorumbook.labs.output;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one program has written so far, and where it has sent its requests from.
+ *
+ * @param requests all that its ZooKeeper clients have queued, in order; empty if they are not all known
+ */
+public record ProgramLog(List<Timed> output, List<Request> requests) {
+    public static final ProgramLog EMPTY = new ProgramLog(List.of(), List.of());
+
+    public ProgramLog {
+        output = List.copyOf(output);
+        requests = List.copyOf(requests);
+    }
+
+    public record Timed(Instant at, OutputEntry entry) {}
+
+    /**
+     * @param type one of ZooKeeper's {@code OpCode}s
+     * @param path empty for a transaction
+     * @param overlaps whether an earlier request for that path was still unanswered
+     * @param source empty if none of the learner's code was on the stack
+     */
+    public record Request(int type, String path, boolean overlaps, Optional<SourceLine> source) {}
+}

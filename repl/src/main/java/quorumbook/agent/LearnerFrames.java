@@ -1,0 +1,35 @@
+package quorumbook.agent;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells the stack frames of the learner's code from those of libraries, by the name of their class loader. */
+final class LearnerFrames {
+    private static final StackWalker STACK = StackWalker.getInstance();
+
+    private LearnerFrames() {}
+
+    private static boolean isOwn(StackTraceElement frame) {
+        return "learner".equals(frame.getClassLoaderName())
+                && !frame.getClassName().equals("quorumbook.Workbook");
+    }
+
+    static Optional<StackTraceElement> innermost() {
+        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
+                .filter(LearnerFrames::isOwn)
+                .findFirst());
+    }
+
+    static Thrown only(Thrown thrown) {
+        return new Thrown(
+                thrown.className(),
+                thrown.message(),
+                Stream.of(thrown.stack()).filter(LearnerFrames::isOwn).toArray(StackTraceElement[]::new),
+                thrown.cause().map(LearnerFrames::only));
+    }
+
+    static boolean areIn(Thrown thrown) {
+        return Stream.of(thrown.stack()).anyMatch(LearnerFrames::isOwn)
+                || thrown.cause().filter(LearnerFrames::areIn).isPresent();
+    }
+}

@@ -1,0 +1,47 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes the advice that needs a prompt, for {@code check} and graded pages. Commands that belong in a submission, such as
+ * {@code /predict}, stay. It works on text, because stored results and the checks of teachers' courses have nothing else.
+ */
+public final class PromptAdvice {
+    private static final Pattern COMMAND = Pattern.compile("(?<![^\\s`])/([a-z]+)(?![\\w/-])");
+    private static final Pattern RESET = Pattern.compile("; [^;]*(?<!\\S)/reset [^;]*$");
+
+    private PromptAdvice() {}
+
+    /** The command that shows a failure; empty if it needs a prompt. */
+    public static String see(String command) {
+        return command.startsWith("/") && needsPrompt(command) ? "" : command;
+    }
+
+    /** What to do after an unknown verdict. */
+    public static String next(String advice) {
+        return needsPrompt(advice) ? "run the check again" : advice;
+    }
+
+    /** Every run of a file starts anew, so it needs no {@code /reset}. */
+    public static String actual(String text) {
+        return RESET.matcher(text).replaceFirst("");
+    }
+
+    /** A lesson's hint without the sentences that need a prompt. */
+    public static String hint(String markdown) {
+        return needsPrompt(markdown)
+                ? Stream.of(markdown.split("(?<=[.?!])\\s+", -1))
+                        .filter(sentence -> !needsPrompt(sentence))
+                        .collect(Collectors.joining(" "))
+                : markdown;
+    }
+
+    private static boolean needsPrompt(String text) {
+        return COMMAND.matcher(text)
+                .results()
+                .anyMatch(found -> Stream.of(Command.values())
+                        .anyMatch(command -> command.word().equals(found.group(1)) && !command.isSaved()));
+    }
+}

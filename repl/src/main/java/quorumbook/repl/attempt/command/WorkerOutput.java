@@ -1,0 +1,59 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.timeline.OutputText;
+
+/** The part of {@code /logs} that shows what the workers of the last check printed and threw. */
+final class WorkerOutput {
+    private WorkerOutput() {}
+
+    /** A worker's name as one word: {@code member-2}. */
+    static String argument(String worker) {
+        return worker.replace(' ', '-');
+    }
+
+    static List<String> names(AttemptSession session) {
+        return session.latestReport().stream()
+                .flatMap(report -> workers(report.history()))
+                .map(WorkerOutput::argument)
+                .toList();
+    }
+
+    /** The name as a verdict shows it, such as {@code member 2}, becomes one word. */
+    static Words withJoinedName(AttemptSession session, Words words) {
+        return session.latestReport().stream()
+                .flatMap(report -> workers(report.history()))
+                .filter(worker -> (words.text() + " ").startsWith(worker + " "))
+                .max(Comparator.comparingInt(String::length))
+                .map(worker -> new Words(argument(worker) + words.text().substring(worker.length())))
+                .orElse(words);
+    }
+
+    /** Empty if the last check had no such worker. */
+    static Optional<List<String>> lines(AttemptSession session, String name) {
+        return session.latestReport()
+                .map(Report::history)
+                .flatMap(history -> workers(history)
+                        .filter(worker -> argument(worker).equals(name))
+                        .findFirst()
+                        .map(worker -> OutputText.of(history, worker)));
+    }
+
+    private static Stream<String> workers(History history) {
+        History trial = history.sinceLast(History.TRIAL).orElse(history);
+        return Stream.of(
+                        OutputText.workers(trial).stream(),
+                        trial.all(Event.Called.class).stream().map(Event.Called::worker),
+                        trial.all(Event.Reported.class).stream().map(Event.Reported::worker),
+                        trial.all(Event.Requested.class).stream().map(Event.Requested::worker))
+                .flatMap(names -> names)
+                .distinct();
+    }
+}

@@ -1,0 +1,99 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.output.ExceptionTrace;
+import quorumbook.labs.output.OutputEntry;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.repl.page.look.Columns;
+
+/** The workers' output as lines of text without control characters. */
+public final class OutputText {
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+
+    private OutputText() {}
+
+    /** The workers that have any output. */
+    public static List<String> workers(History history) {
+        return history.all(Event.Output.class).stream()
+                .map(Event.Output::worker)
+                .distinct()
+                .toList();
+    }
+
+    public static List<String> of(History history, String worker) {
+        return history.all(Event.Output.class).stream()
+                .filter(event -> event.worker().equals(worker))
+                .flatMap(event -> lines(event.entry()).stream())
+                .toList();
+    }
+
+    /** That of all workers in the order of time, each line with its worker's name. */
+    public static List<String> of(History history) {
+        return history.all(Event.Output.class).stream()
+                .flatMap(event ->
+                        lines(event.entry()).stream().map(line -> Message.of("{0}: {1}", event.worker(), line)))
+                .toList();
+    }
+
+    private static List<String> lines(OutputEntry entry) {
+        List<String> lines = new ArrayList<>(List.of(headline(entry)));
+        for (int depth = 0; depth < entry.exception().size(); depth++) {
+            ExceptionTrace trace = entry.exception().get(depth);
+            if (depth > 0) {
+                lines.add(Message.of("Caused by: {0}", clean(trace.headline())));
+            }
+            trace.frames().forEach(frame -> lines.add(Message.of("    at {0}", frame(frame, Integer.MAX_VALUE))));
+        }
+        return lines;
+    }
+
+    private static String headline(OutputEntry entry) {
+        return headline(entry, Integer.MAX_VALUE);
+    }
+
+    /** @param width the most columns of the program's own text */
+    static String headline(OutputEntry entry, int width) {
+        String text = cut(
+                entry.exception().isEmpty()
+                        ? entry.text()
+                        : entry.exception().get(0).headline(),
+                width);
+        return switch (entry.kind()) {
+            case LINE -> text;
+            case OMITTED -> Message.of("(the log keeps only its end; earlier entries left out: {0})", text);
+            case CALL -> Message.of("your code threw {0}", text);
+            case CALLBACK -> Message.of("a watcher or callback threw {0}", text);
+            case THREAD -> Message.of("a thread ended with {0}", text);
+            case TASK -> Message.of("a background task threw {0}", text);
+            case CAUGHT -> Message.of("your code caught {0}", text);
+        };
+    }
+
+    /** As in a stack trace, followed by as much of the line's text as fits. */
+    static String frame(SourceLine frame, int width) {
+        String method = clean(frame.method());
+        String place = frame.line() == 0
+                ? method
+                : frame.file().isEmpty()
+                        ? Message.of("{0}(line {1})", method, frame.line())
+                        : Message.of("{0}({1}:{2})", method, clean(frame.file()), frame.line());
+        String text = cut(frame.text(), width - Columns.of(place) - 2);
+        if (place.isEmpty()) {
+            return text;
+        }
+        return text.isEmpty() ? place : Message.of("{0}: {1}", place, text);
+    }
+
+    static String cut(String text, int width) {
+        return Columns.cut(clean(text), Math.max(1, width), "…");
+    }
+
+    private static String clean(String text) {
+        return CONTROL.matcher(text).replaceAll(" ");
+    }
+}

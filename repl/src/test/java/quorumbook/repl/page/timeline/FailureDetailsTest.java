@@ -1,0 +1,69 @@
+package quorumbook.repl.page.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.output.ExceptionTrace;
+import quorumbook.labs.output.OutputEntry;
+import quorumbook.labs.output.OutputEntry.Kind;
+import quorumbook.labs.output.SourceLine;
+
+class FailureDetailsTest {
+    private static Event called(int second, Event.CallEnd end) {
+        return new Event.Called(Instant.ofEpochSecond(second), "client", "put", end, "Oops", Optional.empty());
+    }
+
+    private static Event threw(int second, Kind kind) {
+        ExceptionTrace trace = new ExceptionTrace("Oops", List.of(new SourceLine("put", "a.jsh", 4, "fail();")));
+        return new Event.Output(Instant.ofEpochSecond(second), "client", new OutputEntry(kind, "", List.of(trace)));
+    }
+
+    private static Event printed(int second, String text) {
+        return new Event.Output(Instant.ofEpochSecond(second), "client", new OutputEntry(Kind.LINE, text, List.of()));
+    }
+
+    /** The check fails at the first event. */
+    private static List<String> rows(Event... events) {
+        return FailureDetails.of(
+                        new History(Given.from(1).done(), List.of(events)), List.of(0), FailureDetails.Size.SCREEN)
+                .rows()
+                .stream()
+                .map(row -> row.label() + "|" + row.text())
+                .toList();
+    }
+
+    @Test
+    void anExceptionThatTheVerdictNamesOnlyGetsItsLine() {
+        assertThat(rows(called(2, Event.CallEnd.THREW), threw(1, Kind.CALL)))
+                .containsExactly("at|put(a.jsh:4): fail();");
+    }
+
+    @Test
+    void theExceptionOfAnEarlierCallIsNotBlamed() {
+        assertThat(rows(called(2, Event.CallEnd.RETURNED), threw(1, Kind.CALL))).isEmpty();
+    }
+
+    @Test
+    void aSwallowedExceptionIsPreferredToAHandledOne() {
+        assertThat(rows(called(3, Event.CallEnd.RETURNED), threw(1, Kind.CALLBACK), threw(2, Kind.CAUGHT)))
+                .containsExactly("exception|client: a watcher or callback threw Oops", "at|put(a.jsh:4): fail();");
+    }
+
+    @Test
+    void theLastLinesUpToTheFailingPhaseAreShownAsText() {
+        assertThat(rows(
+                        called(4, Event.CallEnd.RETURNED),
+                        new Event.Phase(Instant.ofEpochSecond(5), "later"),
+                        printed(1, "a"),
+                        printed(2, "b\033[2J\rc"),
+                        printed(3, "{0}"),
+                        printed(6, "d")))
+                .containsExactly("printed|client: b [2J c", "|client: {0}");
+    }
+}
