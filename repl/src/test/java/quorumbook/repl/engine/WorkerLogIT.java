@@ -85,15 +85,15 @@ final class WorkerLogIT {
                 class Box {
                     int get() { return parse('x'); }
                 }
+                int again(String text) { return parse(text); }
+                import java.time.*;
                 Runnable task = () -> {
                     new Box().get();
                 };
-                int again(String text) { return parse(text); }
-                import java.time.*;
                 """);
         assertThat(frames(exceptions(run(programs, "task.run()")).get(0)))
                 .extracting(SourceLine::line)
-                .containsExactly(5, 17, 9, 12, 15);
+                .containsExactly(5, 14, 9, 12, 17);
 
         java.evaluate("int parse(String text) {\n return 1 / (text.length() - 1);\n}");
 

@@ -42,7 +42,8 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
                                     size));
         }
         Cluster cluster = session.attempt().cluster();
-        if (!WorkerOutput.names(session).isEmpty() && words.isEmpty()) {
+        if (!WorkerOutput.names(session).isEmpty()
+                && NodeId.parse(words.first()).isEmpty()) {
             return Reply.refused(Message.of("Which log? There are: {0}.", choices(session, new Words(""))));
         }
         if (words.isEmpty()) {

@@ -20,6 +20,9 @@ import quorumbook.labs.output.OutputEntry.Kind;
 public record FailureDetails(List<Row> rows, Optional<String> worker) {
     public static final FailureDetails NONE = new FailureDetails(List.of(), Optional.empty());
 
+    /** A NullPointerException says what was null at the end of its message. */
+    private static final int MAX_HEADLINE = 160;
+
     /** @param label empty if the row continues the one above */
     public record Row(String label, String text) {}
 
@@ -113,7 +116,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         if (!(thrown.entry().kind() == Kind.CALL
                 && failure instanceof Event.Called call
                 && call.value().equals(headline))) {
-            rows.add(new Row(Message.of("exception"), withWorker(thrown, size.width)));
+            rows.add(new Row(Message.of("exception"), withWorker(thrown, MAX_HEADLINE)));
         }
         // The line that wraps an exception says less than the line that caused it.
         ExceptionTrace origin = chain.stream()
