@@ -1,10 +1,11 @@
 @import quorumbook.repl.file.AnswerNote
 @import quorumbook.repl.grading.report.Plain
+@import quorumbook.repl.input.JavaSources
 @param String submission
 !{var note = AnswerNote.in(submission);}
 <div class="submitted">
     <h3>Submitted code</h3>
-    <pre tabindex="0" role="region" aria-label="Submitted code">@for(var line : Plain.cut(submission, 40_000).stripTrailing().split("(?<=\n)"))<span class="line">${line}</span>@endfor</pre>
+    <pre tabindex="0" role="region" aria-label="Submitted code">@for(var line : Plain.cut(submission, 40_000).stripTrailing().split("(?<=\n)"))<span class="${JavaSources.beginsFile(line.strip()) ? "file" : "line"}">${line}</span>@endfor</pre>
     @if(note == AnswerNote.OPENED)
         <p class="remark">/answer was opened (self-reported: the learner can edit the file).</p>
     @elseif(note == AnswerNote.NOT_OPENED)

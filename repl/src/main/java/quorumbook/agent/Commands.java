@@ -5,14 +5,17 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Does what the other side tells it, one command after the other. */
 final class Commands {
-    private final SnippetLoader loader;
+    private volatile SnippetLoader loader;
     private final Typed typed;
     private final Runnable onTaskEnded;
     private Optional<ToolExit> exit = Optional.empty();
@@ -43,6 +46,10 @@ final class Commands {
             Op op = Op.values()[in.readByte()];
             return switch (op) {
                 case LOAD -> load(in);
+                case LOAD_SOURCES -> {
+                    loader = loader.withSources(classes(in));
+                    yield Message.of(Answer.DONE, "");
+                }
                 case INVOKE -> perform(new SnippetTask(call(Text.read(in), Text.read(in))));
                 case INVOKE_PROGRAM -> perform(new ProgramTask(call(Text.read(in), Text.read(in))));
                 case VALUE -> value(Text.read(in), Text.read(in));
@@ -66,16 +73,20 @@ final class Commands {
         }
     }
 
-    private byte[] load(DataInputStream in) throws IOException {
-        List<String> names = new ArrayList<>();
-        int count = in.readInt();
-        for (int i = 0; i < count; i++) {
-            String name = Text.read(in);
-            byte[] bytes = new byte[in.readInt()];
-            in.readFully(bytes);
-            loader.declare(name, bytes);
-            names.add(name);
+    private static Map<String, byte[]> classes(DataInputStream in) throws IOException {
+        Map<String, byte[]> classes = new LinkedHashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            classes.put(Text.read(in), in.readNBytes(in.readInt()));
         }
+        return classes;
+    }
+
+    private byte[] load(DataInputStream in) throws IOException {
+        Map<String, byte[]> classes = classes(in);
+        classes.forEach(loader::declare);
+        // An outdated snippet may name a class of a source file that has since been replaced.
+        Set<String> names = loader.hasSources() ? Set.of() : classes.keySet();
+        int count = classes.size();
         int installed = 0;
         try {
             for (String name : names) {

@@ -40,7 +40,7 @@ public final class GivenKafka {
     }
 
     public static Admin admin() {
-        return kept(Admin.create(configuration(Map.of())));
+        return SnippetLoader.share("admin", kept(Admin.create(configuration(Map.of()))));
     }
 
     /** A producer of text; {@code more} overrides or adds to its configuration. */

@@ -26,7 +26,7 @@ public final class GivenZooKeeper {
             System.err.println("zk is not connected: no server let it in within " + FIRST_CONNECTION_SECONDS
                     + " s. It keeps trying.\n/cluster shows which servers run.");
         }
-        return client;
+        return SnippetLoader.share("zk", client);
     }
 
     private static Given.Connection connection(ZooKeeper client) {

@@ -25,5 +25,7 @@ public enum Op {
     /** As {@link #INVOKE}, as a {@link ProgramTask}. */
     INVOKE_PROGRAM,
     /** Stop an instance: its id. */
-    STOP_INSTANCE
+    STOP_INSTANCE,
+    /** Replace all classes that javac compiled from source files: the operands of {@link #LOAD}. */
+    LOAD_SOURCES
 }

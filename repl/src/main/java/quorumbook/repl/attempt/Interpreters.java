@@ -386,6 +386,10 @@ public final class Interpreters implements AutoCloseable {
         openJava().stopEndsProgram(ends);
     }
 
+    public void prefer(List<String> definitions) {
+        java.ifPresent(open -> open.prefer(definitions));
+    }
+
     public void restartJava() {
         java.ifPresent(LearnerJava::restart);
     }

@@ -23,6 +23,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
+import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.SubmissionText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -48,7 +49,8 @@ final class CheckCli implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The submission, a .jsh file as /save writes it; standard input if there is none.")
+            description =
+                    "The submission, a .java file or a .jsh file as /save writes it; standard input if there is none.")
     private Optional<Path> file = Optional.empty();
 
     @Option(names = "--seed", paramLabel = "N", description = "Draw the names and values from this seed.")
@@ -71,7 +73,8 @@ final class CheckCli implements Callable<Integer> {
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
             program.pullImages(book.lab(id).stream(), screen);
-            return judged(program, book, id, submission.text(), screen);
+            return judged(
+                    program, book, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);
         }
     }
 

@@ -3,6 +3,7 @@ package quorumbook.repl.engine;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import jdk.jshell.execution.LoaderDelegate;
@@ -61,6 +62,20 @@ final class AgentControl extends LocalExecutionControl {
         } catch (IllegalArgumentException e) {
             // The weaver could not do it; without checks the snippet can still be interrupted, or its JVM killed.
             sending.load(classes);
+        }
+    }
+
+    /** Replaces all classes of source files in the learner's JVM. */
+    void loadSources(Map<String, byte[]> classes) {
+        sending.op = Op.LOAD_SOURCES;
+        try {
+            load(classes.entrySet().stream()
+                    .map(each -> new ClassBytecodes(each.getKey(), each.getValue()))
+                    .toArray(ClassBytecodes[]::new));
+        } catch (ExecutionControlException e) {
+            throw new IllegalStateException("The compiled classes could not be loaded.", e);
+        } finally {
+            sending.op = Op.LOAD;
         }
     }
 
@@ -139,6 +154,7 @@ final class AgentControl extends LocalExecutionControl {
     private static final class Sending implements LoaderDelegate {
         private final Errands errands;
         private volatile Optional<Capture> diversion = Optional.empty();
+        private volatile Op op = Op.LOAD;
 
         Sending(Errands errands) {
             this.errands = errands;
@@ -154,8 +170,8 @@ final class AgentControl extends LocalExecutionControl {
             send(load, classes.length);
         }
 
-        private static byte[] command(ClassBytecodes[] classes) {
-            return Message.of(Op.LOAD, out -> {
+        private byte[] command(ClassBytecodes[] classes) {
+            return Message.of(op, out -> {
                 out.writeInt(classes.length);
                 for (ClassBytecodes each : classes) {
                     Text.write(out, each.name());

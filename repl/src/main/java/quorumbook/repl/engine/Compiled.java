@@ -3,6 +3,7 @@ package quorumbook.repl.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.agent.Op;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Preload.Preloaded;
 
@@ -40,6 +41,8 @@ record Compiled(List<byte[]> definitions, List<Opening> openings, List<byte[]> i
             openings.add(new Opening(each.name(), opening.invocations()));
         }
         definitions.addAll(called.loads());
-        return new Compiled(definitions, openings, session.initializers(), called.invocations());
+        List<byte[]> initializers = new ArrayList<>();
+        session.initializers().forEach(each -> (each[0] == Op.LOAD.ordinal() ? definitions : initializers).add(each));
+        return new Compiled(definitions, openings, initializers, called.invocations());
     }
 }

@@ -73,6 +73,7 @@ public final class CompilerMain implements Errands {
             case CAPTURE -> Wire.capture(reply, shell().capture(Text.read(asked)));
             case INITIALIZERS -> Wire.list(reply, shell().initializers(), Wire::bytes);
             case UNFINISHED -> Wire.optional(reply, shell().unfinished(Text.read(asked)), Text::write);
+            case COMPILE_ERROR -> Wire.optional(reply, shell().compileError(Text.read(asked)), Wire::result);
             case VARIABLES -> Wire.list(reply, shell().variables(), Wire::variable);
             case SNIPPETS -> Wire.list(reply, shell().snippets(), Text::write);
             case SNIPPET_LINE ->

@@ -14,7 +14,7 @@ public record Evaluation(List<Result> results) {
 
     /** Whether the compiler refused its first snippet, so that nothing ran and nothing was lost. */
     public boolean hadNoEffect() {
-        return !results.isEmpty()
+        return results.size() == 1
                 && results.get(0) instanceof Result.Rejected rejected
                 && rejected.lostVariable().isEmpty();
     }

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Snippet.Status;
 import jdk.jshell.Snippet.SubKind;
@@ -64,17 +67,29 @@ final class Initializers {
         return LEADS_THERE.matcher(source).find() || acting.stream().anyMatch(words::contain);
     }
 
-    /** The invocations for variables that still hold and whose values come neither from the cluster nor from such a method. */
-    List<byte[]> harmless(Predicate<VarSnippet> holds, Collection<String> methods) {
+    /**
+     * The commands for variables that still hold and whose values come neither from the cluster nor from such a method.
+     *
+     * @param recompile compiles a statement; JShell leaves a callback bound to the versions of the methods that it first saw
+     */
+    List<byte[]> harmless(
+            Predicate<VarSnippet> holds, Collection<String> methods, Function<String, Optional<Capture>> recompile) {
         return kept.stream()
                 .filter(each -> holds.test(each.variable()))
                 .filter(each -> isHarmless(each.variable().source(), methods))
-                .map(Kept::invocation)
+                .flatMap(each -> CallbackVariable.of(each.variable().source())
+                        .map(CallbackVariable::assignment)
+                        .flatMap(recompile)
+                        .map(fresh -> Stream.concat(fresh.loads().stream(), fresh.invocations().stream()))
+                        .orElseGet(() -> Stream.of(each.invocation())))
                 .toList();
     }
 
     /** Whether the value comes neither from the cluster nor from one of these methods, which may act on it. */
-    static boolean isHarmless(String source, Collection<String> methods) {
+    static boolean isHarmless(String declaration, Collection<String> methods) {
+        String source = CallbackVariable.of(declaration)
+                .map(CallbackVariable::eagerCode)
+                .orElse(declaration);
         return !ACTS.matcher(source).find()
                 && methods.stream()
                         .noneMatch(name -> Pattern.compile("\\b" + Pattern.quote(name) + "\\s*\\(")

@@ -14,12 +14,12 @@ import quorumbook.agent.Text;
 final class Instrumenting {
     private Instrumenting() {}
 
-    /** Returns the {@link Op#LOAD} command with its classes instrumented, and any other command unchanged. */
+    /** Returns a command that loads classes with those instrumented, and any other command unchanged. */
     static byte[] apply(byte[] command, BiFunction<ClassVisitor, Type, ClassVisitor> visitor) {
-        if (command[0] != Op.LOAD.ordinal()) {
+        if (command[0] != Op.LOAD.ordinal() && command[0] != Op.LOAD_SOURCES.ordinal()) {
             return command;
         }
-        return Message.of(Op.LOAD, out -> {
+        return Message.of(Op.values()[command[0]], out -> {
             DataInputStream in = Message.open(command);
             in.skipNBytes(1);
             int count = in.readInt();

@@ -4,11 +4,13 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.agent.Answer;
 import quorumbook.agent.Message;
 import quorumbook.repl.engine.jvm.Launch;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.Language;
 
 /** Finds the lines of a submission that this JDK compiles and an older release of Java does not. Runs none of them. */
@@ -65,6 +67,20 @@ public final class JavaLevel {
     }
 
     private static void compile(String input, Session session, List<Problem> problems) {
+        Optional<JavaSources> sources = JavaSources.of(input);
+        if (sources.isEmpty()) {
+            compileSnippets(input, session, problems);
+            return;
+        }
+        Optional<Result> result = session.evaluate(input, input, 0);
+        if (result.isEmpty()) {
+            session.snippetsOf(sources.get().files().get(0)).forEach(each -> compileSnippets(each, session, problems));
+        } else if (result.get() instanceof Result.Rejected rejected) {
+            problems.addAll(rejected.problems());
+        }
+    }
+
+    private static void compileSnippets(String input, Session session, List<Problem> problems) {
         String rest = input;
         while (!rest.isBlank()) {
             Shell.Piece piece = session.analyze(rest);

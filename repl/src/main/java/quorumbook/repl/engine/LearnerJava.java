@@ -14,9 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Preload.Preloaded;
 import quorumbook.repl.engine.jvm.JvmEnded;
+import quorumbook.repl.input.JavaSources;
 
 /**
  * The learner's Java: evaluates what is typed, one caller at a time, and outlives whatever it does. Everything is safe from
@@ -108,7 +110,7 @@ public final class LearnerJava implements AutoCloseable {
      *
      * @throws NotRunnableException if the compiler does not take the call
      */
-    Compiled compile(String call) throws NotRunnableException {
+    Compiled compile(String call, OpenedFiles files) throws NotRunnableException {
         lock.lock();
         try {
             preparation.declare(call);
@@ -117,7 +119,11 @@ public final class LearnerJava implements AutoCloseable {
             if (known.isPresent()) {
                 return known.get();
             }
-            String all = String.join("\n", session.snippets()) + "\n" + call;
+            if (session.compileError(call).orElse(null) instanceof Result.Rejected broken) {
+                throw new NotRunnableException(files.describe(broken));
+            }
+            List<String> all =
+                    Stream.concat(session.snippets().stream(), Stream.of(call)).toList();
             List<Preloaded> mentioned = preparation.mentionedIn(all);
             Compiled made = Compiled.of(session, jvm.definitions(), mentioned, call);
             compiled.put(call, made);
@@ -186,6 +192,15 @@ public final class LearnerJava implements AutoCloseable {
         return locked(session::definitions);
     }
 
+    /** Makes a check call the methods of these definitions, where another lesson has some of the same name. */
+    public void prefer(List<String> definitions) {
+        locked(() -> {
+            compiled.clear();
+            session.prefer(definitions);
+            return true;
+        });
+    }
+
     /** The definitions that this source uses, and those that a trial has called since the last {@link #restart}. */
     public List<String> definitionsUsedBy(String source) {
         return locked(() -> session.definitionsUsedBy(String.join(" ", calledByTrials) + "\n" + source));
@@ -238,11 +253,29 @@ public final class LearnerJava implements AutoCloseable {
     }
 
     private List<Result> evaluateAll(String source, Run run) {
-        List<Result> results = new ArrayList<>();
+
         Optional<Result> unprepared = preparation.prepare(source);
         if (unprepared.isPresent()) {
             return List.of(cutOr(unprepared.get(), source, run));
         }
+        return JavaSources.of(source)
+                .map(files -> evaluateFiles(source, files, run))
+                .orElseGet(() -> evaluateSnippets(source, run));
+    }
+
+    private List<Result> evaluateFiles(String source, JavaSources files, Run run) {
+        List<Result> results = new ArrayList<>();
+        session.evaluate(source, source, 0).ifPresent(results::add);
+        if (results.isEmpty()) {
+            session.snippetsOf(files.files().get(0)).forEach(each -> results.addAll(evaluateSnippets(each, run)));
+        } else {
+            results.addAll(session.retryWaiting());
+        }
+        return results;
+    }
+
+    private List<Result> evaluateSnippets(String source, Run run) {
+        List<Result> results = new ArrayList<>();
         String rest = source;
         while (!rest.isBlank()) {
             Shell.Piece piece = session.analyze(rest);

@@ -109,7 +109,10 @@ final class LearnerJvm implements AutoCloseable {
         byte[] reply = ready().quickly(ResourceTracking.addTo(load));
         if (reply.length > 0 && reply[0] == Answer.DONE.ordinal()) {
             synchronized (this) {
-                loaded.add(load);
+                boolean isSources = load[0] == Op.LOAD_SOURCES.ordinal();
+                // They replace all earlier ones, and any snippet may use them.
+                loaded.removeIf(each -> isSources && each[0] == load[0]);
+                loaded.add(isSources ? 0 : loaded.size(), load);
             }
         }
         return reply;

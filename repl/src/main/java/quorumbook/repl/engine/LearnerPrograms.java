@@ -54,7 +54,7 @@ public final class LearnerPrograms implements AutoCloseable {
     public Programs of(Map<String, String> given, Set<String> others, Clock clock) {
         Function<Reach, Connections> connections =
                 reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
-        Copy.CallCompiler compiler = call -> java.get().compile(call);
+        Copy.CallCompiler compiler = call -> java.get().compile(call, files);
         ReceivedLog.Factory logs = ReceivedLog.factory(clock, () -> new SourceMap(java.get(), files));
         return new Programs() {
             @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
@@ -36,6 +37,7 @@ final class Libraries extends ForwardingJavaFileManager<StandardJavaFileManager>
     private final Map<String, String> told = new HashMap<>();
     private final Map<Listing, List<JavaFileObject>> listed = new HashMap<>();
     private boolean spoiled;
+    private List<ClassFile> learnersClasses = List.of();
 
     private Libraries(Use use) {
         super(ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
@@ -79,6 +81,7 @@ final class Libraries extends ForwardingJavaFileManager<StandardJavaFileManager>
 
     /** To be called once, when the session is over. Those that it may have harmed are not handed on. */
     void giveBack() {
+        learnersClasses = List.of();
         if (!spoiled && canBeRead()) {
             // The jars stay open. What was looked up goes: a stranger can ask for packages without end.
             listed.clear();
@@ -107,8 +110,31 @@ final class Libraries extends ForwardingJavaFileManager<StandardJavaFileManager>
         return true;
     }
 
+    /** Puts the classes of the learner's source files on the class path, in place of the earlier ones. */
+    void setLearnersClasses(List<ClassFile> classes) {
+        learnersClasses = List.copyOf(classes);
+    }
+
+    @Override
+    public String inferBinaryName(Location location, JavaFileObject file) {
+        return file instanceof ClassFile own ? own.binaryName() : super.inferBinaryName(location, file);
+    }
+
     @Override
     public Iterable<JavaFileObject> list(
+            Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse) throws IOException {
+        List<JavaFileObject> files = listLibraries(location, packageName, kinds, recurse);
+        if (learnersClasses.isEmpty() || location != StandardLocation.CLASS_PATH) {
+            return files;
+        }
+        return Stream.concat(
+                        files.stream(),
+                        learnersClasses.stream()
+                                .filter(each -> each.packageName().equals(packageName)))
+                .toList();
+    }
+
+    private List<JavaFileObject> listLibraries(
             Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse) throws IOException {
         Listing wanted = new Listing(location, packageName, kinds, recurse);
         List<JavaFileObject> known = listed.get(wanted);
@@ -134,7 +160,8 @@ final class Libraries extends ForwardingJavaFileManager<StandardJavaFileManager>
             return super.handleOption(option, arguments);
         }
         String argument = arguments.next();
-        if (argument.equals(told.put(option, argument))) {
+        // JShell passes -classpath only when SourceClasses makes it forget the classes that it has read.
+        if (option.equals("-classpath") || argument.equals(told.put(option, argument))) {
             return true;
         }
         listed.clear();

@@ -6,6 +6,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.input.JavaSources;
 
 /** The latest text of the files that were run. A snippet is found in them by its text, since it does not know where it came from. */
 public final class OpenedFiles {
@@ -26,10 +28,34 @@ public final class OpenedFiles {
     /** @param name empty if it is not known */
     public synchronized void add(String name, String text) {
         files.removeIf(file -> file.name().equals(name));
+        if (text.lines().anyMatch(JavaSources::beginsFile)) {
+            // Source files carry their own names and line numbers.
+            return;
+        }
         files.addFirst(new File(name, text.lines().map(String::strip).toList()));
         if (files.size() > MAX_FILES) {
             files.removeLast();
         }
+    }
+
+    /** The first error of a declaration, with its file and line where those are known. */
+    String describe(Result.Rejected broken) {
+        Problem first = broken.problems().get(0);
+        String error = Problem.inAClause(List.of(first));
+        int index = first.file().isEmpty()
+                ? broken.source()
+                        .lines()
+                        .map(String::strip)
+                        .toList()
+                        .indexOf(first.lineText().strip())
+                : first.line() - 1;
+        Position position = find(new SnippetLine(broken.source(), Math.max(0, index)))
+                .orElse(new Position(first.file(), first.line()));
+        return position.file().isEmpty()
+                ? Message.of(
+                        "the line \"{0}\" does not compile: {1}",
+                        first.lineText().strip(), error)
+                : Message.of("{0}:{1} does not compile: {2}", position.file(), position.line(), error);
     }
 
     /** Empty unless the latest file that has the whole snippet has it exactly once. */

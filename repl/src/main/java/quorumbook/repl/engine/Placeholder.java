@@ -24,7 +24,11 @@ final class Placeholder {
     static String of(String declaration) {
         CompilationUnitTree unit = JavaParsing.parse(task(declaration));
         Tree tree = ((ClassTree) unit.getTypeDecls().get(0)).getMembers().get(0);
-        return tree instanceof ClassTree type ? namesOnly(type) : withoutBodies(declaration);
+        return tree instanceof ClassTree type
+                ? namesOnly(type)
+                : CallbackVariable.of(declaration)
+                        .map(CallbackVariable::declaration)
+                        .orElseGet(() -> withoutBodies(declaration));
     }
 
     /** Every method in it keeps its signature. Constructors stay, since they may have to call another. */

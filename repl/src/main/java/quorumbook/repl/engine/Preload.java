@@ -3,11 +3,15 @@ package quorumbook.repl.engine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.input.JavaFile;
 
 /** The Java that is there before the learner types any: imports, {@code zk}, {@code admin} and what makes clients. */
-final class Preload {
+public final class Preload {
     static final List<String> IMPORTS = imports(
             "java.io.*",
             "java.math.*",
@@ -59,10 +63,20 @@ final class Preload {
     static final Preloaded ADMIN = new Preloaded(
             "admin", "org.apache.kafka.clients.admin.Admin admin;", "admin = quorumbook.agent.GivenKafka.admin();");
 
+    static final Set<String> NAMES =
+            Set.of("zk", "admin", "report", "given", "connectString", "bootstrapServers", "producer", "consumer");
+
+    private static final Connections BOTH = new Connections("zookeeper", "kafka", Map.of());
+
     private Preload() {}
 
     /** A variable that is declared early and gets its value when it is first mentioned, since a connection costs time. */
     record Preloaded(String name, String declaration, String opening) {
+        /** Opens the client and assigns no snippet's variable. */
+        Preloaded forSourceFilesOnly() {
+            return new Preloaded(name, declaration, "{" + opening.substring(opening.indexOf('=') + 1) + "}");
+        }
+
         boolean isMentionedIn(String source) {
             return new JavaWords(source).contain(name);
         }
@@ -77,6 +91,27 @@ final class Preload {
         variables(connections).forEach(variable -> all.add(variable.declaration()));
         Stream.of(GIVEN, ADDRESSES, REPORT).forEach(all::addAll);
         return all;
+    }
+
+    /** The import declarations that snippets have on that cluster. */
+    public static List<String> importsFor(Connections connections) {
+        return declarations(connections).stream()
+                .filter(each -> each.startsWith("import "))
+                .toList();
+    }
+
+    static List<String> allImports() {
+        return importsFor(BOTH);
+    }
+
+    /** The same names as static members, for source files. */
+    static JavaFile workbookClass() {
+        return new JavaFile(
+                "Workbook.java",
+                declarations(BOTH).stream()
+                        .filter(each -> !each.startsWith("import "))
+                        .map(each -> "public static " + each)
+                        .collect(Collectors.joining("\n", "package quorumbook; public final class Workbook {", "}")));
     }
 
     /** The variables that a cluster of that shape has. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import quorumbook.repl.engine.Preload.Preloaded;
 import quorumbook.repl.engine.jvm.JvmEnded;
+import quorumbook.repl.input.JavaSources;
 
 /**
  * Puts into a shell what {@link Preload} lists, each when a source first needs it, and connects it to the cluster that is
@@ -54,11 +55,18 @@ final class Preparation {
         }
     }
 
-    /** The variables that a source mentions and that are not replaced by the learner's. */
-    List<Preloaded> mentionedIn(String source) {
-        return Preload.variables(applied).stream()
-                .filter(each -> each.isMentionedIn(source) && session.hasPreloaded(each.name()))
-                .toList();
+    /** The variables that the inputs mention. A learner's variable of the same name replaces ours only for snippets. */
+    List<Preloaded> mentionedIn(List<String> inputs) {
+        List<Preloaded> mentioned = new ArrayList<>();
+        for (Preloaded variable : Preload.variables(applied)) {
+            List<String> users = inputs.stream().filter(variable::isMentionedIn).toList();
+            if (!users.isEmpty() && session.hasPreloaded(variable.name())) {
+                mentioned.add(variable);
+            } else if (users.stream().anyMatch(each -> JavaSources.of(each).isPresent())) {
+                mentioned.add(variable.forSourceFilesOnly());
+            }
+        }
+        return mentioned;
     }
 
     /** Makes true what was asked for, and gives what the source mentions its value. */

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
  * @param line number of the line of {@code from}, from 1
  * @param column of {@code from} in that line, from 1
  * @param lineText that line
+ * @param file the name of the source file; empty for a snippet
  */
-public record Problem(String message, boolean isError, int from, int to, int line, int column, String lineText) {
+public record Problem(
+        String message, boolean isError, int from, int to, int line, int column, String lineText, String file) {
     static Problem at(String source, int from, int to, String message, boolean isError) {
         int start = Math.max(0, Math.min(from, source.length()));
         int end = Math.max(start, Math.min(to, source.length()));
@@ -26,11 +28,15 @@ public record Problem(String message, boolean isError, int from, int to, int lin
                         .filter(c -> c == '\n')
                         .count();
         String text = source.substring(lineStart, lineEnd < 0 ? source.length() : lineEnd);
-        return new Problem(message, isError, start, end, line, start - lineStart + 1, text);
+        return new Problem(message, isError, start, end, line, start - lineStart + 1, text, "");
     }
 
     Problem withMessage(String other) {
-        return new Problem(other, isError, from, to, line, column, lineText);
+        return new Problem(other, isError, from, to, line, column, lineText, file);
+    }
+
+    Problem in(String sourceFile) {
+        return new Problem(message, isError, from, to, line, column, lineText, sourceFile);
     }
 
     /** What the compiler says first, in one line: {@code "cannot find symbol: method increment(String)"}. */

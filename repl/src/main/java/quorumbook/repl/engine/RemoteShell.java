@@ -129,6 +129,12 @@ final class RemoteShell implements Shell {
     }
 
     @Override
+    public Optional<Result> compileError(String call) {
+        return text(Request.COMPILE_ERROR, call, in -> Wire.optional(in, Wire::result))
+                .orElse(Optional.empty());
+    }
+
+    @Override
     public List<Variable> variables() {
         return ask(Request.VARIABLES, out -> {})
                 .map(reply -> read(reply, in -> Wire.list(in, Wire::variable)))

@@ -14,6 +14,7 @@ enum Request {
     CAPTURE,
     INITIALIZERS,
     UNFINISHED,
+    COMPILE_ERROR,
     VARIABLES,
     SNIPPETS,
     SNIPPET_LINE,

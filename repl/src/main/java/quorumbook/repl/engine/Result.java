@@ -51,7 +51,9 @@ public sealed interface Result {
             if (missing.isEmpty()) {
                 return List.of(what);
             }
-            String use = kind.equals("method") ? "invoked" : "instantiated or its methods invoked";
+            String use = kind.equals("method")
+                    ? "invoked"
+                    : kind.equals("variable") ? "referenced" : "instantiated or its methods invoked";
             String until = String.join(", and ", missing) + (missing.size() == 1 ? " is" : " are");
             return List.of(what + ", however, it cannot be " + use + " until " + until + " declared");
         }

@@ -118,6 +118,7 @@ final class Results {
     private static String kind(SubKind kind) {
         return switch (kind) {
             case METHOD_SUBKIND -> "method";
+            case VAR_DECLARATION_WITH_INITIALIZER_SUBKIND -> "variable";
             case ANNOTATION_TYPE_SUBKIND -> "annotation interface";
             default -> kind.name().replace("_SUBKIND", "").toLowerCase(Locale.ROOT);
         };
@@ -126,18 +127,18 @@ final class Results {
     /** What the compiler says about a snippet. */
     List<Problem> problems(Snippet snippet, String whole, int offset) {
         return shell.diagnostics(snippet)
-                .map(each -> problem(each, whole, offset))
+                .map(each -> problem(each, snippet.source(), whole, offset))
                 .toList();
     }
 
-    private static Problem problem(Diag diag, String whole, int offset) {
+    private static Problem problem(Diag diag, String source, String whole, int offset) {
         // "location: class" names a class of JShell's, which is nothing to the learner.
         String message = diag.getMessage(Locale.ROOT)
                 .lines()
                 .filter(line -> !line.strip().startsWith("location:"))
                 .collect(Collectors.joining("\n"));
-        int from = offset + (int) Math.max(0, diag.getStartPosition());
-        int to = offset + (int) Math.max(0, diag.getEndPosition());
+        int from = offset + SynchronizedMethods.writtenOffset(source, (int) Math.max(0, diag.getStartPosition()));
+        int to = offset + SynchronizedMethods.writtenOffset(source, (int) Math.max(0, diag.getEndPosition()));
         return Problem.at(whole, from, to, message, diag.isError());
     }
 }

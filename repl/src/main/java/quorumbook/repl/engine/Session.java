@@ -1,27 +1,24 @@
 package quorumbook.repl.engine;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
-import jdk.jshell.MethodSnippet;
-import jdk.jshell.PersistentSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.Snippet.Status;
-import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
+import jdk.jshell.TypeDeclSnippet;
 import jdk.jshell.VarSnippet;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.input.JavaSources;
 
 /** JShell, in our words. For one thread at a time. */
 final class Session implements Shell {
@@ -31,6 +28,9 @@ final class Session implements Shell {
     private final Unresolved unresolved;
     private final Results results;
     private final WaitingDeclarations waiting;
+    private final SourceClasses sourceClasses;
+    private final DeclarationLog log = new DeclarationLog();
+    private final OwnCode ownCode;
     private final MissingLibraries missingLibraries = new MissingLibraries();
     private boolean preloading;
     private int preloaded;
@@ -50,6 +50,13 @@ final class Session implements Shell {
         this.unresolved = new Unresolved(shell);
         this.results = new Results(shell, unresolved);
         this.waiting = new WaitingDeclarations(shell);
+        this.sourceClasses = new SourceClasses(
+                shell,
+                control,
+                new SourceCompiler(libraries, compilerOptions),
+                this::preload,
+                each -> evaluate(each, each, 0));
+        this.ownCode = new OwnCode(shell, waiting, sourceClasses, log);
     }
 
     /** @param classPath what the compiler finds, as one string */
@@ -62,7 +69,7 @@ final class Session implements Shell {
         return preloading ? "s" + ++preloaded : Integer.toString(++typed);
     }
 
-    private static boolean isPreloaded(Snippet snippet) {
+    static boolean isPreloaded(Snippet snippet) {
         return snippet.id().startsWith("s");
     }
 
@@ -85,7 +92,7 @@ final class Session implements Shell {
     public Optional<Result> preload(String source) {
         preloading = true;
         try {
-            return evaluate(source, source, 0).filter(result -> !result.succeeded());
+            return evaluateSnippet(source, source, 0).filter(result -> !result.succeeded());
         } finally {
             preloading = false;
         }
@@ -113,13 +120,7 @@ final class Session implements Shell {
 
     @Override
     public boolean dropOwn(String name) {
-        List<Snippet> named = ownSnippets()
-                .filter(each -> each instanceof PersistentSnippet definition
-                        && definition.name().equals(name))
-                .toList();
-        waiting.remove(name);
-        named.forEach(shell::drop);
-        return !named.isEmpty();
+        return ownCode.drop(name);
     }
 
     private Optional<VarSnippet> preloadedVariable(String name) {
@@ -130,6 +131,29 @@ final class Session implements Shell {
 
     @Override
     public Optional<Result> evaluate(String snippetSource, String whole, int offset) {
+        Optional<JavaSources> sources = JavaSources.of(snippetSource);
+        Optional<Result> result = sources.isPresent()
+                ? sourceClasses.define(snippetSource.strip(), sources.get())
+                : log.refuseMain(snippetSource, ownCode::texts)
+                        .or(() -> evaluateUnambiguously(SynchronizedMethods.rewritten(snippetSource), whole, offset));
+        result.ifPresent(each -> log.add(OwnCode.written(each.source()), each));
+        return result;
+    }
+
+    private Optional<Result> evaluateUnambiguously(String snippet, String whole, int offset) {
+        Optional<Result> result = evaluateSnippet(snippet, whole, offset);
+        if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
+            return result;
+        }
+        List<String> imports = rejected.problems().stream()
+                .flatMap(problem -> Ambiguity.importFor(problem, ownCode.texts()).stream())
+                .distinct()
+                .toList();
+        imports.forEach(this::preload);
+        return imports.isEmpty() ? result : evaluateSnippet(snippet, whole, offset);
+    }
+
+    private Optional<Result> evaluateSnippet(String snippetSource, String whole, int offset) {
         List<byte[]> invoked = new ArrayList<>();
         control.showInvocations(invoked::add);
         List<SnippetEvent> events = shell.eval(snippetSource);
@@ -142,6 +166,8 @@ final class Session implements Shell {
         Optional<Result> result = waits.or(() -> own.map(event -> results.of(event, events, whole, offset)));
         if (result.filter(Result.Rejected.class::isInstance).isPresent()) {
             Results.overwritten(events).forEach(this::declareAgain);
+        } else if (own.isPresent() && own.get().snippet() instanceof TypeDeclSnippet type) {
+            sourceClasses.remove(type.name());
         }
         return result.map(missingLibraries::explain).map(RemovedApis::explain).map(this::withUnusableDeclarationNamed);
     }
@@ -203,18 +229,10 @@ final class Session implements Shell {
 
     /** What the compiler says of each declaration that still lacks something. */
     List<Problem> unresolvedProblems() {
-        return ownSnippets()
+        return ownCode.snippets()
                 .filter(each -> shell.status(each) != Status.VALID)
                 .flatMap(each -> results.problems(each, each.source(), 0).stream())
                 .toList();
-    }
-
-    /** The learner's snippets that still hold, and those that wait. */
-    private Stream<Snippet> ownSnippets() {
-        return Stream.concat(
-                shell.snippets()
-                        .filter(each -> !isPreloaded(each) && shell.status(each).isActive()),
-                waiting.snippets());
     }
 
     /** JShell drops a definition for the next one even if the compiler does not take that. */
@@ -229,6 +247,23 @@ final class Session implements Shell {
 
     @Override
     public Capture capture(String source) throws NotRunnableException {
+        return captureAsWritten(ownCode.targets().qualify(source));
+    }
+
+    @Override
+    public Optional<Result> compileError(String call) {
+        return ownCode.targets().compileError(call);
+    }
+
+    private Optional<Capture> tryToCapture(String source) {
+        try {
+            return Optional.of(captureAsWritten(source));
+        } catch (NotRunnableException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Capture captureAsWritten(String source) throws NotRunnableException {
         Capture capture = Capture.empty();
         preloading = true;
         control.divert(capture);
@@ -251,23 +286,17 @@ final class Session implements Shell {
 
     @Override
     public List<byte[]> initializers() {
-        return initializers.harmless(each -> shell.status(each).isActive() && !isPreloaded(each), actingMethods());
-    }
-
-    /** The learner's methods that may act on the cluster; what others return, another JVM may work out too. */
-    private List<String> actingMethods() {
-        Set<String> acting = Initializers.acting(shell.snippets()
-                .filter(each -> !isPreloaded(each) && shell.status(each).isActive())
-                .filter(DeclarationSnippet.class::isInstance)
-                .map(DeclarationSnippet.class::cast)
-                .toList());
-        return shell.methods().map(MethodSnippet::name).filter(acting::contains).toList();
+        return initializers.harmless(
+                each -> shell.status(each).isActive() && !isPreloaded(each),
+                ownCode.actingMethods(),
+                this::tryToCapture);
     }
 
     @Override
     public Optional<String> unfinished(String source) {
         return shell.methods()
                 .filter(each -> !isPreloaded(each) && !unresolved.missing(each).isEmpty())
+                .filter(each -> !ownCode.targets().isInAClass(each.name(), source))
                 .filter(each -> Pattern.compile("\\b" + each.name() + "\\b")
                         .matcher(source)
                         .find())
@@ -286,34 +315,30 @@ final class Session implements Shell {
 
     @Override
     public List<String> snippets() {
-        return ownSnippets().map(each -> each.source().strip()).toList();
+        return ownCode.texts();
+    }
+
+    @Override
+    public void prefer(List<String> definitions) {
+        definitions.forEach(log::moveToEnd);
     }
 
     @Override
     public List<String> definitions() {
-        return sources(definitionSnippets());
+        return sources(ownCode.definitions());
     }
 
     @Override
     public List<String> definitionsUsedBy(String source) {
-        return sources(Definitions.usedBy(source, definitionSnippets()));
-    }
-
-    /** Variables last: what they are made of may have been defined anew since. */
-    private List<PersistentSnippet> definitionSnippets() {
-        List<String> methods = actingMethods();
-        return ownSnippets()
-                .filter(each -> each instanceof PersistentSnippet
-                        && each.subKind() != SubKind.TEMP_VAR_EXPRESSION_SUBKIND
-                        && (!(each instanceof VarSnippet) || Initializers.isHarmless(each.source(), methods)))
-                .map(PersistentSnippet.class::cast)
-                .sorted(Comparator.comparing(VarSnippet.class::isInstance))
-                .toList();
+        return sources(Definitions.usedBy(source, ownCode.definitions()));
     }
 
     /** The variables of {@code int a, b;} share one source. */
-    private static List<String> sources(List<PersistentSnippet> snippets) {
-        return snippets.stream().map(each -> each.source().strip()).distinct().toList();
+    private static List<String> sources(List<Definitions.Definition> definitions) {
+        return definitions.stream()
+                .map(Definitions.Definition::source)
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -333,12 +358,7 @@ final class Session implements Shell {
 
     @Override
     public Optional<SnippetLine> snippetLine(String className, int line) {
-        return SnippetLine.find(
-                shell.snippets()
-                        .filter(each -> !isPreloaded(each) && shell.status(each) == Status.VALID)
-                        .map(shell.sourceCodeAnalysis()::wrapper),
-                className,
-                line);
+        return ownCode.line(className, line);
     }
 
     @Override

@@ -3,6 +3,8 @@ package quorumbook.repl.engine;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaFile;
 
 /** JShell, in our words, in this JVM or in one of its own. For one thread at a time. */
 interface Shell extends AutoCloseable {
@@ -50,7 +52,7 @@ interface Shell extends AutoCloseable {
     boolean dropOwn(String name);
 
     /**
-     * Evaluates one snippet.
+     * Evaluates one snippet, or source files. For the latter, an empty result means that they must be given as {@link #snippetsOf}.
      *
      * @param whole all that was typed, which problems are placed in
      * @param offset where in it the snippet begins
@@ -77,12 +79,24 @@ interface Shell extends AutoCloseable {
     /** The first method of the learner's that {@code source} mentions and that cannot run yet, in words. */
     Optional<String> unfinished(String source);
 
+    /** The errors of the learner's latest version of what that call would run, if it did not compile. */
+    Optional<Result> compileError(String call);
+
     List<Variable> variables();
 
     List<String> snippets();
 
     /** Those of them that define something, and make no more of it when they are typed again elsewhere. */
     List<String> definitions();
+
+    /** Makes these definitions the latest, so that a check calls their methods. Only the prompt changes between lessons. */
+    default void prefer(List<String> definitions) {}
+
+    /** The imports and types after a package declaration, one by one. */
+    default List<String> snippetsOf(JavaFile file) {
+        return new InputReader(java -> completeness(java) == Completeness.INCOMPLETE)
+                .split(file.text().substring(file.packageEnd()));
+    }
 
     /** Those definitions that the source uses, directly or through others. */
     List<String> definitionsUsedBy(String source);

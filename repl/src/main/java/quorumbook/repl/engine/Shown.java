@@ -32,6 +32,9 @@ final class Shown {
         List<String> lines = new ArrayList<>();
         for (Problem problem : problems) {
             lines.add(problem.isError() ? "|  Error:" : "|  Warning:");
+            if (!problem.file().isEmpty()) {
+                lines.add("|  " + problem.file() + ":" + problem.line());
+            }
             problem.message().lines().forEach(line -> lines.add("|  " + line));
             lines.add("|  " + problem.lineText());
             lines.add("|  " + problem.marks());

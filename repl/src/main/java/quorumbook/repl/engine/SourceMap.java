@@ -53,8 +53,17 @@ final class SourceMap {
         String method =
                 LAMBDA.matcher(cut(frame.getMethodName())).replaceFirst("$1").replace("do_it$", "");
         if (!frame.getClassName().startsWith(WRAPPER)) {
-            return Optional.ofNullable(frame.getFileName())
-                    .map(file -> new SourceLine(method, cut(file), Math.max(0, frame.getLineNumber()), ""));
+            return Optional.ofNullable(frame.getFileName()).map(file -> {
+                Optional<SnippetLine> line = java.snippetLine(frame.getClassName(), frame.getLineNumber());
+                // Classes that are part of a script have no file of their own.
+                OpenedFiles.Position position = line.flatMap(files::find)
+                        .orElse(new OpenedFiles.Position(cut(file), Math.max(0, frame.getLineNumber())));
+                return new SourceLine(
+                        method,
+                        position.file(),
+                        position.line(),
+                        cut(line.map(SnippetLine::text).orElse("")));
+            });
         }
         return java.snippetLine(frame.getClassName(), frame.getLineNumber()).map(line -> {
             OpenedFiles.Position position = files.find(line).orElse(new OpenedFiles.Position("", 0));

@@ -17,7 +17,7 @@ import jdk.jshell.Snippet;
 import jdk.jshell.VarSnippet;
 
 /**
- * Methods and types that JShell rejected only because something they use is declared later. JShell accepts a plain forward
+ * Methods, types and callback variables that JShell rejected only because something they use is declared later. JShell accepts a plain forward
  * reference, but not one that causes a second error: a {@code catch} of the later method's exception, an {@code @Override}
  * of the later interface, or a nested type of the later class.
  */
@@ -46,22 +46,28 @@ final class WaitingDeclarations {
 
     /** Takes note of a snippet that was just evaluated, and tells whether it now waits. */
     Optional<Waiting> update(Snippet snippet) {
-        if (!(snippet instanceof DeclarationSnippet declaration) || snippet instanceof VarSnippet) {
+        if (!(snippet instanceof DeclarationSnippet declaration)) {
             return Optional.empty();
         }
         String signature = Results.name(declaration);
         bySignature.remove(signature);
-        List<String> missing = shell.status(snippet) == Snippet.Status.REJECTED ? missing(declaration) : List.of();
+        List<String> missing =
+                shell.status(snippet) == Snippet.Status.REJECTED && canWait(snippet) ? missing(declaration) : List.of();
         if (!missing.isEmpty()) {
             bySignature.put(signature, new Waiting(declaration, missing));
         }
         return Optional.ofNullable(bySignature.get(signature));
     }
 
+    private static boolean canWait(Snippet snippet) {
+        return !(snippet instanceof VarSnippet)
+                || CallbackVariable.of(snippet.source()).isPresent();
+    }
+
     /** Empty if it has an error that no later declaration can fix. JShell lists nothing as missing for a rejected snippet. */
     private List<String> missing(DeclarationSnippet snippet) {
         List<String> missing = new ArrayList<>();
-        boolean isBeyondJShell = false;
+        boolean isBeyondJShell = snippet instanceof VarSnippet;
         for (Diag error : shell.diagnostics(snippet).filter(Diag::isError).toList()) {
             String message = error.getMessage(Locale.ROOT);
             Matcher type = CLASS_TAKEN_FOR_A_PACKAGE.matcher(message);

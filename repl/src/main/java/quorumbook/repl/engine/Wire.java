@@ -153,10 +153,18 @@ final class Wire {
         out.writeInt(problem.line());
         out.writeInt(problem.column());
         Text.write(out, problem.lineText());
+        Text.write(out, problem.file());
     }
 
     private static Problem problem(DataInput in) throws IOException {
         return new Problem(
-                Text.read(in), in.readBoolean(), in.readInt(), in.readInt(), in.readInt(), in.readInt(), Text.read(in));
+                Text.read(in),
+                in.readBoolean(),
+                in.readInt(),
+                in.readInt(),
+                in.readInt(),
+                in.readInt(),
+                Text.read(in),
+                Text.read(in));
     }
 }

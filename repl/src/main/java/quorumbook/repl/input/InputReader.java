@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param needsMoreJava whether javac's parser, as JShell uses it, expects more after a piece of Java
  */
 public record InputReader(Predicate<String> needsMoreJava) {
-    /** JShell has no packages, and the classes of one file need none to find each other. */
+    /** It is skipped if no class follows it. */
     private static final Pattern PACKAGE = Pattern.compile("^\\s*package\\s+[\\w.]+\\s*;");
 
     /** JShell takes an annotation without its declaration for an error. */
@@ -29,6 +29,15 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return inputs;
     }
 
+    /** As {@link #inputs}, for an exercise whose check calls the learner's methods. A class that has such methods is not run. */
+    public List<String> inputsOfProgram(String text) {
+        List<String> inputs = split(text);
+        if (!MainMethod.hasOtherMethods(inputs)) {
+            MainMethod.call(inputs);
+        }
+        return inputs;
+    }
+
     /** Whether Enter should start another line, because the last input of the text is not complete. */
     public boolean isUnfinished(String text) {
         String normalized = normalized(text);
@@ -37,6 +46,9 @@ public record InputReader(Predicate<String> needsMoreJava) {
             return false;
         }
         String last = inputs.get(inputs.size() - 1);
+        if (JavaSources.of(last).isPresent()) {
+            return JavaOutline.of(last).isOpen();
+        }
         if (Language.of(last) == Language.JAVA) {
             // With an earlier brace still open, an error has cut the text into several inputs.
             return JavaOutline.of(inputs.stream().allMatch(InputReader::isJava) ? normalized : last)
@@ -87,6 +99,14 @@ public record InputReader(Predicate<String> needsMoreJava) {
         List<String> inputs = new ArrayList<>();
         int start = 0;
         while (start < lines.size()) {
+            boolean isMarked = JavaSources.beginsFile(lines.get(start));
+            int sourcesEnd = isMarked ? JavaSources.end(lines, start) : endOfPackage(lines, start);
+            if (sourcesEnd > start) {
+                // With the comments at the top, line numbers are those of the file.
+                inputs.add(join(lines, inputs.isEmpty() && !isMarked ? 0 : start, sourcesEnd));
+                start = sourcesEnd;
+                continue;
+            }
             lines.set(start, PACKAGE.matcher(lines.get(start)).replaceFirst(""));
             boolean isJava = isJava(lines.get(start));
             int end = isJava ? endOfJava(lines, start) : endOfCommand(lines, start);
@@ -97,6 +117,38 @@ public record InputReader(Predicate<String> needsMoreJava) {
             start = end;
         }
         return inputs;
+    }
+
+    /** The end of a package declaration with the imports and types after it; {@code start} if there are no such types. */
+    private static int endOfPackage(List<String> lines, int start) {
+        int end = start;
+        int next = PACKAGE.matcher(lines.get(start)).lookingAt() ? start : lines.size();
+        while (next < lines.size()) {
+            int after = endOfDeclaration(lines, next);
+            String java = join(lines, next, after);
+            List<String> parts = JavaFile.split(
+                    JavaOutline.of(next == start ? PACKAGE.matcher(java).replaceFirst("") : java)
+                            .code());
+            boolean takesImports = end == start;
+            List<String> types = parts.stream()
+                    .dropWhile(part -> takesImports && JavaFile.isImport(part))
+                    .toList();
+            if (!types.stream().allMatch(JavaFile::isType) || java.lines().anyMatch(JavaSources::beginsFile)) {
+                break;
+            }
+            end = types.isEmpty() ? end : after;
+            next = after;
+        }
+        return end;
+    }
+
+    private static int endOfDeclaration(List<String> lines, int start) {
+        JavaOutline outline = new JavaOutline();
+        int end = start;
+        while (end < lines.size() && !outline.endsDeclaration()) {
+            outline.add(lines.get(end++));
+        }
+        return end;
     }
 
     private static boolean isOnlyComments(String java) {

@@ -14,6 +14,7 @@ final class JavaOutline {
     private String closer = "";
 
     private int braces;
+    private char last;
     private boolean hasCode;
     private boolean hasUnclosedLiteral;
 
@@ -44,6 +45,7 @@ final class JavaOutline {
             return blank(at, at + 2);
         }
         hasCode |= !Character.isWhitespace(next);
+        last = Character.isWhitespace(next) ? last : next;
         if (line.startsWith(TEXT_BLOCK, at)) {
             closer = TEXT_BLOCK;
             code.append(TEXT_BLOCK);
@@ -88,6 +90,10 @@ final class JavaOutline {
     /** Never after a string without its closing quote, since that hides the braces behind it. */
     boolean isOpen() {
         return !closer.isEmpty() || (braces > 0 && !hasUnclosedLiteral);
+    }
+
+    boolean endsDeclaration() {
+        return !isOpen() && (last == ';' || last == '}');
     }
 
     boolean hasCode() {

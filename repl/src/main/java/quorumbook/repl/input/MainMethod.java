@@ -2,6 +2,7 @@ package quorumbook.repl.input;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A file that only declares types does nothing by itself: it counts on whoever runs it to call {@code main}. */
 final class MainMethod {
@@ -16,13 +17,38 @@ final class MainMethod {
 
     private static final Pattern MENTION = Pattern.compile("\\bmain\\s*\\(");
 
+    private static final Pattern OTHER_METHOD =
+            Pattern.compile("(?![^{]*\\b(?:private|main)\\b)[^={]*\\s\\p{Ll}\\w*+\\s*+\\(");
+
     private MainMethod() {}
+
+    /** Whether a class has a method besides {@code main} that a check could call. */
+    static boolean hasOtherMethods(List<String> inputs) {
+        return declarations(inputs).stream()
+                .map(java -> JavaOutline.of(java).code())
+                .flatMap(type -> JavaFile.split(type.substring(type.indexOf('{') + 1)).stream())
+                .anyMatch(member -> OTHER_METHOD.matcher(member).lookingAt());
+    }
+
+    /** Of several source files, only the one that the learner named is run. */
+    private static List<String> declarations(List<String> inputs) {
+        return inputs.stream()
+                .filter(input -> Language.of(input) != Language.COMMAND)
+                .flatMap(
+                        input -> JavaSources.of(input)
+                                .map(sources -> sources.files().get(0).declarations())
+                                .orElse(List.of(input))
+                                .stream())
+                .toList();
+    }
 
     /** Adds the call, if all Java of the inputs are declarations and none of them calls it. */
     static void call(List<String> inputs) {
-        List<String> java = inputs.stream()
-                .filter(input -> Language.of(input) != Language.COMMAND)
-                .toList();
+        List<String> java = declarations(inputs);
+        int last = IntStream.range(0, inputs.size())
+                .filter(index -> Language.of(inputs.get(index)) != Language.COMMAND)
+                .max()
+                .orElse(0);
         String code = JavaOutline.of(String.join("\n", java)).code();
         if (MENTION.matcher(code).results().count() == 1
                 && java.stream().allMatch(input -> DECLARATION.matcher(input).matches())) {
@@ -31,9 +57,7 @@ final class MainMethod {
                     .map(DECLARATION::matcher)
                     .filter(type -> type.matches() && type.group(1) != null)
                     .findFirst()
-                    .ifPresent(type -> inputs.add(
-                            inputs.lastIndexOf(java.get(java.size() - 1)) + 1,
-                            type.group(1) + ".main(new String[0]);"));
+                    .ifPresent(type -> inputs.add(last + 1, type.group(1) + ".main(new String[0]);"));
         }
     }
 }

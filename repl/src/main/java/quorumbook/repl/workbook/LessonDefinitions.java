@@ -51,6 +51,7 @@ public final class LessonDefinitions {
             List<String> known = interpreters.definitions();
             List<String> own = of(lesson);
             own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);
+            interpreters.prefer(own);
         }
         restored = Optional.of(lesson);
     }

@@ -3,6 +3,7 @@ package quorumbook.repl.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import jdk.jshell.JShell;
 import org.junit.jupiter.api.AfterAll;
@@ -115,8 +116,24 @@ class InputReaderTest {
     }
 
     @Test
-    void aPackageLineIsSkipped() {
-        assertThat(READER.inputs("package a.b;\n\nclass A {}\n")).containsExactly("class A {}");
+    void aPackageDeclarationKeepsItsClassesTogether() {
+        String unit = "// mine\npackage a.b;\n\nimport c.D;\n@Deprecated\nclass A\n{\n}\nrecord B() {}";
+        assertThat(READER.inputs(unit + "\nimport a.b.A;\nzk ls /")).containsExactly(unit, "import a.b.A;", "zk ls /");
+        assertThat(READER.inputs("package a.b;\nvoid f() {}")).containsExactly("void f() {}");
+    }
+
+    @Test
+    void aSourceFileWithAnOpenBraceDoesNotSwallowWhatFollows() {
+        String file = SolutionFiles.submission("A.java", "class A {\n//> /predict lost 5", path -> Optional.empty());
+        assertThat(READER.inputs(file + "/check")).hasSize(3).endsWith("/predict lost 5", "/check");
+    }
+
+    @Test
+    void aSolutionsMainIsNotRunInAProgrammingExercise() {
+        String demo =
+                "package a;\nclass A {\n int n = f(); private int f() { return 1; }\n public static void main(String[] a) {}\n}";
+        assertThat(READER.inputsOfProgram(demo)).endsWith("A.main(new String[0]);");
+        assertThat(READER.inputsOfProgram(demo.replace("private ", ""))).hasSize(1);
     }
 
     @Test

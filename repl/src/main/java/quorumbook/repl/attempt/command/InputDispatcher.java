@@ -49,7 +49,8 @@ public final class InputDispatcher implements InputRunner {
 
     @Override
     public List<String> inputs(String text) {
-        return reader.inputs(text);
+        AttemptSession session = commands.session();
+        return session.hasLab() && session.lab().programs() > 0 ? reader.inputsOfProgram(text) : reader.inputs(text);
     }
 
     /** Runs each input of the text until one is interrupted. Returns {@code FAILED} if any failed. */

@@ -13,6 +13,9 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     private static final Pattern NAME =
             Pattern.compile("(?is)(.*?)(\\.jsh|\\.java)?\\.(jsh|java|txt|rtf|docx?|odt|pages|pdf|html?)");
 
+    /** Ends the name of each class that {@code quorumbook ide} writes. */
+    static final String SOLUTION = "Solution";
+
     enum Form {
         CODE,
         /** A word processor's file, a PDF or a web page. It may hold an answer, and only a person can read it. */
@@ -29,7 +32,7 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
         if (!name.matches()) {
             return new AnswerName(Form.OTHER, Optional.empty(), false);
         }
-        List<String> words = words(name.group(1));
+        List<String> words = words(name.group(1).replaceFirst("(?<=\\p{Alnum})" + SOLUTION + "(?!\\p{L})", ""));
         Optional<String> exercise =
                 longest(known.stream().filter(id -> contains(words, id)).toList(), folder);
         boolean whole = exercise.filter(id -> squashed(id).equals(String.join("", words)))

@@ -29,7 +29,8 @@ final class Inventory {
 
     private final Collection<String> known;
     private final Collection<String> wanted;
-    private final List<Found> files = new ArrayList<>();
+    private final JavaProject project = new JavaProject();
+    private List<Found> files = new ArrayList<>();
     private final List<Handed> obstacles = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private int folders;
@@ -68,6 +69,7 @@ final class Inventory {
             inventory.obstacles.add(new Handed.Unopened(
                     "Not all of the submission was searched: it holds too many files, folders or archives."));
         }
+        inventory.files = inventory.project.solutions(inventory.files);
         return inventory;
     }
 
@@ -188,11 +190,14 @@ final class Inventory {
         }
         List<String> assumptions = new ArrayList<>();
         boolean needed = name.exercise().map(wanted::contains).orElse(wanted.size() == 1);
-        files.add(new Found(
-                path,
-                name,
-                needed ? Optional.of(read(shown(path), name, item, assumptions)) : Optional.empty(),
-                assumptions));
+        boolean mayBeUsed = !wanted.isEmpty() && project.wants(item.name());
+        Optional<Handed> content =
+                needed || mayBeUsed ? Optional.of(read(shown(path), name, item, assumptions)) : Optional.empty();
+        content.ifPresent(each -> project.add(path, each));
+        if (needed && content.orElseThrow() instanceof Handed.Text text) {
+            characters += text.text().length();
+        }
+        files.add(new Found(path, name, content.filter(each -> needed), assumptions));
     }
 
     private Handed read(String shown, AnswerName name, Item item, List<String> assumptions) {
@@ -203,9 +208,7 @@ final class Inventory {
             return new Handed.Refused(shown + " is " + item.kind().words() + ", where a file should be.");
         }
         try {
-            String text = SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown, assumptions::add);
-            characters += text.length();
-            return Handed.Text.of(text);
+            return Handed.Text.of(SubmittedText.of(item.bytes(SubmittedText.LARGEST), shown, assumptions::add));
         } catch (Refusal e) {
             return new Handed.Refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -20,6 +20,7 @@ import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.NormalizedText;
+import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.Draft;
 import quorumbook.repl.workbook.LessonDefinitions;
 import quorumbook.repl.workbook.Playground;
@@ -95,7 +96,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         if (!words.isEmpty()) {
             workbook.session().interpreters().files().add(words.path(), text.get());
             Files.writeString(words.path(), text.get(), StandardCharsets.UTF_8);
-            return Reply.run(text.get());
+            return Reply.run(SolutionFiles.submission(words.path(), text.get()));
         }
         Iterator<String> once = List.of(text.get()).iterator();
         return Reply.runAll(() -> {

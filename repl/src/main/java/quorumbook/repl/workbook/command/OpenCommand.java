@@ -7,7 +7,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
-import quorumbook.repl.file.SavedText;
+import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.workbook.Workbook;
 
 /** Runs a file as if it were typed. */
@@ -20,7 +20,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
         }
         Path file = words.path();
         try {
-            String text = SavedText.read(file);
+            String text = SolutionFiles.read(file);
             workbook.session().interpreters().files().add(file, text);
             return Reply.run(text);
         } catch (NoSuchFileException e) {

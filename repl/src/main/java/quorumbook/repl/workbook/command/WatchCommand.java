@@ -11,9 +11,13 @@ import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
-import quorumbook.repl.file.SavedText;
+import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.Workbook;
 
 /** Runs and judges a file each time it is saved, from the exercise's beginning: for those who have an editor of their own. */
@@ -48,6 +52,43 @@ final class WatchCommand implements CommandHandler<Workbook> {
         }
 
         Optional<String> next() throws InterruptedException {
+            do {
+                awaitChange();
+            } while (!compiles());
+            long lines = JavaSources.of(latest)
+                    .filter(JavaSources::isMarked)
+                    .map(sources -> sources.files().get(0).text())
+                    .orElse(latest)
+                    .lines()
+                    .count();
+            workbook.screen()
+                    .show(Page.of(
+                            Span.faint(Message.of("{0}, {1} lines, from the exercise's beginning:", file, lines))));
+            workbook.navigator().reset();
+            workbook.session().interpreters().files().add(file, latest);
+            return Optional.of(latest + "\n/check\n");
+        }
+
+        /** An IDE saves half-written code by itself. That shows its errors, and does not reset the attempt. */
+        private boolean compiles() throws InterruptedException {
+            if (JavaSources.of(latest).filter(JavaSources::isMarked).isEmpty()) {
+                return true;
+            }
+            workbook.session().awaitReady();
+            String sources = new InputReader(workbook.session().interpreters()::isUnfinished)
+                    .split(latest)
+                    .get(0);
+            Evaluation evaluation = workbook.session().interpreters().define(sources);
+            if (evaluation.hadNoEffect()) {
+                workbook.screen()
+                        .show(Page.writing()
+                                .verbatim(Tone.BAD, String.join("\n", evaluation.shown()))
+                                .done());
+            }
+            return !evaluation.hadNoEffect();
+        }
+
+        private void awaitChange() throws InterruptedException {
             workbook.screen()
                     .busy(Message.of(
                             Files.exists(file)
@@ -59,19 +100,12 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 latest = Eventually.look(A_WHILE, BETWEEN_LOOKS, this::text, now -> !now.equals(before))
                         .value();
             }
-            workbook.screen()
-                    .show(Page.of(Span.faint(Message.of(
-                            "{0}, {1} lines, from the exercise's beginning:",
-                            file, latest.lines().count()))));
-            workbook.navigator().reset();
-            workbook.session().interpreters().files().add(file, latest);
-            return Optional.of(latest + "\n/check\n");
         }
 
         /** The one before while there is none, and while an editor is at it. */
         private String text() {
             try {
-                String text = SavedText.read(file);
+                String text = SolutionFiles.read(file);
                 unreadable = false;
                 return text.isBlank() ? latest : text;
             } catch (NotTextException e) {

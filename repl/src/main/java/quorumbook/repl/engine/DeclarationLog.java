@@ -1,0 +1,85 @@
+package quorumbook.repl.engine;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The learner's inputs in the order in which they were last entered, with the errors of those that did not compile. */
+final class DeclarationLog {
+    private static final Pattern MAIN_CALL = Pattern.compile("(\\w+)\\.main\\(new String\\[0]\\);");
+
+    private final Map<String, List<Problem>> errors = new LinkedHashMap<>();
+
+    /** Filled on demand, so that a snippet costs no extra parsing. */
+    private final Map<String, List<Declaration>> parsed = new HashMap<>();
+
+    private boolean errorWasJustShown;
+
+    void add(String input, Result result) {
+        List<Problem> problems = result instanceof Result.Rejected rejected
+                ? rejected.problems().stream().filter(Problem::isError).toList()
+                : List.of();
+        errorWasJustShown |= !problems.isEmpty();
+        parsed.remove(input);
+        errors.remove(input);
+        errors.put(input, problems);
+    }
+
+    boolean forgetErrorsOf(String name) {
+        return errors.keySet()
+                .removeAll(current(List.of()).stream()
+                        .filter(each -> each.name().equals(name))
+                        .map(Declaration::input)
+                        .toList());
+    }
+
+    void moveToEnd(String input) {
+        Optional.ofNullable(errors.remove(input)).ifPresent(problems -> errors.put(input, problems));
+    }
+
+    Comparator<String> oldestFirst() {
+        return Comparator.comparingInt(List.copyOf(errors.keySet())::indexOf);
+    }
+
+    /** The declarations that still hold, and the failed ones that no later one has corrected. The latest comes first. */
+    List<Declaration> current(List<String> active) {
+        List<Declaration> current = new ArrayList<>();
+        errors.forEach((input, problems) -> {
+            if (input.contains("{") && (active.contains(input) || !problems.isEmpty())) {
+                List<Declaration> next = parsed.computeIfAbsent(input, key -> Declaration.in(input, problems));
+                Set<String> corrected = current.stream()
+                        .filter(old -> !old.errors().isEmpty()
+                                && next.stream().anyMatch(each -> each.name().equals(old.name())))
+                        .map(Declaration::input)
+                        .collect(Collectors.toSet());
+                current.removeIf(old -> corrected.contains(old.input()));
+                current.addAll(0, next);
+            }
+        });
+        return current;
+    }
+
+    /** Refuses to run the {@code main} of a class whose latest version did not compile. It does not repeat a fresh error. */
+    Optional<Result> refuseMain(String snippet, Supplier<List<String>> active) {
+        Matcher call = MAIN_CALL.matcher(snippet);
+        if (!call.matches()) {
+            return Optional.empty();
+        }
+        boolean isSilent = errorWasJustShown;
+        errorWasJustShown = false;
+        return current(active.get()).stream()
+                .filter(each ->
+                        each.name().equals(call.group(1)) && !each.errors().isEmpty())
+                .findFirst()
+                .map(broken -> new Result.Rejected(snippet, isSilent ? List.of() : broken.errors(), Optional.empty()));
+    }
+}

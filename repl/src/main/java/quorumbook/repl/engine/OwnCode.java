@@ -1,0 +1,115 @@
+package quorumbook.repl.engine;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.PersistentSnippet;
+import jdk.jshell.Snippet;
+import jdk.jshell.VarSnippet;
+import quorumbook.repl.engine.Definitions.Definition;
+
+/** The learner's snippets and source files that still hold, as they were written. */
+record OwnCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources, DeclarationLog log) {
+
+    /** With those that wait. */
+    Stream<Snippet> snippets() {
+        return Stream.concat(active(), waiting.snippets());
+    }
+
+    private Stream<Snippet> active() {
+        return shell.snippets()
+                .filter(each -> !Session.isPreloaded(each) && shell.status(each).isActive());
+    }
+
+    List<String> texts() {
+        return Stream.concat(sources.inputs().stream(), snippets().map(each -> written(each.source())))
+                .toList();
+    }
+
+    CallTargets targets() {
+        return new CallTargets(log.current(texts()));
+    }
+
+    /** Tells whether there was anything of that name. */
+    boolean drop(String name) {
+        List<Snippet> named = snippets()
+                .filter(each -> each instanceof PersistentSnippet definition
+                        && definition.name().equals(name))
+                .toList();
+        waiting.remove(name);
+        named.forEach(shell::drop);
+        boolean wasSource = sources.remove(name);
+        return log.forgetErrorsOf(name) || wasSource || !named.isEmpty();
+    }
+
+    /** The learner's line that became this line of a class. */
+    Optional<SnippetLine> line(String className, int line) {
+        return sources.line(className, line)
+                .or(() -> find(active(), className, line)
+                        .map(found -> new SnippetLine(SynchronizedMethods.written(found.source()), found.index())))
+                .or(() -> lineOfCallback(className, line));
+    }
+
+    /** A worker runs the variable's assignment, which is a snippet of ours with the same lines. */
+    private Optional<SnippetLine> lineOfCallback(String className, int line) {
+        return active().filter(VarSnippet.class::isInstance)
+                .map(Snippet::source)
+                .flatMap(source -> CallbackVariable.of(source)
+                        .flatMap(callback -> find(
+                                shell.snippets().filter(each -> each.source().equals(callback.assignment())),
+                                className,
+                                line))
+                        .map(found -> new SnippetLine(source, found.index()))
+                        .stream())
+                .findFirst();
+    }
+
+    private Optional<SnippetLine> find(Stream<Snippet> among, String className, int line) {
+        return SnippetLine.find(
+                among.filter(each -> shell.status(each) == Snippet.Status.VALID)
+                        .map(shell.sourceCodeAnalysis()::wrapper),
+                className,
+                line);
+    }
+
+    static String written(String snippet) {
+        return SynchronizedMethods.written(snippet).strip();
+    }
+
+    /** The learner's methods that may act on the cluster; what others return, another JVM may work out too. */
+    List<String> actingMethods() {
+        Set<String> acting = Initializers.acting(active().filter(DeclarationSnippet.class::isInstance)
+                .map(DeclarationSnippet.class::cast)
+                .toList());
+        return shell.methods().map(MethodSnippet::name).filter(acting::contains).toList();
+    }
+
+    /** Variables last: what they are made of may have been defined anew since. */
+    List<Definition> definitions() {
+        List<String> methods = actingMethods();
+        List<Definition> all = new ArrayList<>();
+        sources.inputs().forEach(input -> all.add(new Definition(input, sources.names(input))));
+        snippets()
+                .filter(each -> each instanceof PersistentSnippet && !(each instanceof VarSnippet))
+                .map(OwnCode::definition)
+                .forEach(all::add);
+        all.sort(Comparator.comparing(Definition::source, log.oldestFirst()));
+        snippets()
+                .filter(each -> each instanceof VarSnippet
+                        && each.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND
+                        && Initializers.isHarmless(each.source(), methods))
+                .map(OwnCode::definition)
+                .forEach(all::add);
+        return all;
+    }
+
+    private static Definition definition(Snippet snippet) {
+        return new Definition(written(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
+    }
+}

@@ -1,0 +1,45 @@
+package quorumbook.repl.engine;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
+import com.sun.source.util.Trees;
+import java.util.List;
+import java.util.Optional;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import quorumbook.repl.input.JavaParsing;
+
+/** Snippets parsed as the members of a class. With a syntax error, it has what javac's parser could recover. */
+record ParsedMembers(CompilationUnitTree unit, SourcePositions positions, boolean hasErrors) {
+    private static final String WRAPPER = "class W {";
+
+    static ParsedMembers of(String source) {
+        DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
+        JavacTask task = JavaParsing.task(WRAPPER + source + "\n}", errors);
+        CompilationUnitTree unit = JavaParsing.parse(task);
+        return new ParsedMembers(
+                unit,
+                Trees.instance(task).getSourcePositions(),
+                !errors.getDiagnostics().isEmpty());
+    }
+
+    List<? extends Tree> members() {
+        return ((ClassTree) unit.getTypeDecls().get(0)).getMembers();
+    }
+
+    /** The first member, if it is of that kind. */
+    <T extends Tree> Optional<T> first(Class<T> kind) {
+        return members().stream().findFirst().filter(kind::isInstance).map(kind::cast);
+    }
+
+    int start(Tree tree) {
+        return (int) positions.getStartPosition(unit, tree) - WRAPPER.length();
+    }
+
+    int end(Tree tree) {
+        return (int) positions.getEndPosition(unit, tree) - WRAPPER.length();
+    }
+}

@@ -1,0 +1,71 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Source files as one input, which javac compiles instead of JShell. Comment lines mark where each file begins, so a solution
+ * of several files is still one text wherever submissions are stored or sent.
+ *
+ * @param files the first is the one that the learner named
+ * @param isMarked false for classes that follow a package declaration in a script
+ */
+public record JavaSources(List<JavaFile> files, boolean isMarked) {
+    private static final String BEGIN = "//// file ";
+    private static final String END = "//// end of files";
+
+    public JavaSources {
+        files = List.copyOf(files);
+    }
+
+    /** Empty if the input is anything else. */
+    public static Optional<JavaSources> of(String input) {
+        List<String> lines =
+                input.lines().takeWhile(line -> !line.startsWith(END)).toList();
+        if (lines.isEmpty() || !beginsFile(lines.get(0))) {
+            return Optional.of(input)
+                    .filter(text -> text.contains("package"))
+                    .map(JavaFile::unnamed)
+                    .filter(file -> file.packageEnd() > 0)
+                    .map(file -> new JavaSources(List.of(file), false));
+        }
+        List<JavaFile> files = new ArrayList<>();
+        int start = 0;
+        for (int next = 1; next <= lines.size(); next++) {
+            if (next == lines.size() || beginsFile(lines.get(next))) {
+                files.add(new JavaFile(
+                        lines.get(start).substring(BEGIN.length()), String.join("\n", lines.subList(start + 1, next))));
+                start = next;
+            }
+        }
+        return Optional.of(new JavaSources(files, true));
+    }
+
+    static String write(List<JavaFile> files) {
+        return files.stream()
+                .map(file -> BEGIN + file.name().replaceAll("[^\\p{L}\\p{N}$ ().-]", "_") + "\n"
+                        + file.text().stripTrailing() + "\n")
+                .collect(Collectors.joining("", "", END + "\n"));
+    }
+
+    public static boolean beginsFile(String line) {
+        return line.startsWith(BEGIN) && line.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
+    }
+
+    /** The index after the last line of the marked files that begin at {@code start}. */
+    static int end(List<String> lines, int start) {
+        return IntStream.range(start, lines.size())
+                        .filter(line -> lines.get(line).startsWith(END))
+                        .findFirst()
+                        .orElse(lines.size() - 1)
+                + 1;
+    }
+
+    public List<String> typeNames() {
+        return files.stream().flatMap(file -> file.typeNames().stream()).toList();
+    }
+}

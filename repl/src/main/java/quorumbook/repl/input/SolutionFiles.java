@@ -1,0 +1,163 @@
+package quorumbook.repl.input;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.repl.file.SavedText;
+
+/** Turns a learner's source file, and the files of the classes that it uses, into the text of one submission. */
+public final class SolutionFiles {
+    /** Begins a comment that holds a command, such as a prediction. */
+    public static final String COMMAND = "//>";
+
+    private static final int MAX_FILES = 50;
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final Pattern DOTTED_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]++");
+    private static final Pattern DECLARED = Pattern.compile("(?<![.\\w])(?:class|interface|enum|record)\\s++(\\w++)");
+
+    private final Neighbours neighbours;
+    private final List<String> root;
+    private final List<JavaFile> files = new ArrayList<>();
+    private final Set<String> tried = new HashSet<>(Set.of(JavaFile.WORKBOOK));
+
+    /** The files around the solution, on a disk or in an archive. */
+    @FunctionalInterface
+    public interface Neighbours {
+        /** @param path from the solution's folder; it may begin with {@code ..} */
+        Optional<String> read(List<String> path);
+    }
+
+    private SolutionFiles(JavaFile first, Neighbours neighbours) {
+        this.neighbours = neighbours;
+        this.root = Collections.nCopies(steps(first.packageName()).size(), "..");
+        add(first);
+    }
+
+    /** Reads the file, and the others that it needs. */
+    public static String read(Path file) throws IOException {
+        return submission(file, SavedText.read(file));
+    }
+
+    /** @param text the content of the file */
+    public static String submission(Path file, String text) {
+        return submission(String.valueOf(file.getFileName()), text, path -> {
+            File other = new File(file.toAbsolutePath().toFile().getParentFile(), String.join("/", path));
+            try {
+                return other.isFile()
+                        ? Optional.of(SavedText.read(other.toPath(), SavedText.LARGEST_SUBMISSION))
+                        : Optional.empty();
+            } catch (IOException e) {
+                // The compiler then names the class that is missing.
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** A script is returned as it is. */
+    public static String submission(String name, String text, Neighbours neighbours) {
+        boolean isJava = name.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
+        JavaFile first = isJava ? new JavaFile(name, text) : JavaFile.unnamed(text);
+        if (!(isJava ? first.isCompilationUnit() : first.usesWorkbookClass())
+                || text.lines().anyMatch(JavaSources::beginsFile)) {
+            return text;
+        }
+        return JavaSources.write(new SolutionFiles(first, neighbours).collect()) + commands(text);
+    }
+
+    static String commands(String text) {
+        return text.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(COMMAND))
+                .map(line -> line.substring(COMMAND.length()).strip() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private List<JavaFile> collect() {
+        for (int next = 0; next < files.size(); next++) {
+            possibleClasses(files.get(next)).forEach(this::find);
+        }
+        return files;
+    }
+
+    private void add(JavaFile file) {
+        files.add(file);
+        String inPackage = file.packageName();
+        file.typeNames().forEach(type -> tried.add(qualified(inPackage, type)));
+    }
+
+    /** Looks in the package's folder, as javac does, and then beside the solution, since course sites drop folders. */
+    private void find(String className) {
+        List<String> steps = steps(className);
+        if (steps.isEmpty() || files.size() >= MAX_FILES || !tried.add(className)) {
+            return;
+        }
+        List<String> folders = steps.subList(0, steps.size() - 1);
+        String type = steps.get(steps.size() - 1);
+        List<String> name = List.of(type + JavaFile.SUFFIX);
+        Stream.of(Stream.of(root, folders, name).flatMap(List::stream).toList(), name)
+                .flatMap(path -> neighbours.read(path).stream())
+                .map(text -> new JavaFile(name.get(0), text))
+                .filter(file -> steps(file.packageName()).equals(folders)
+                        && file.typeNames().contains(type))
+                .findFirst()
+                .ifPresent(this::add);
+    }
+
+    /** Every qualified name that a name in the file may stand for. A string counts, since a setting may name a class. */
+    private static Stream<String> possibleClasses(JavaFile file) {
+        String code = file.code();
+        List<String> packages = new ArrayList<>(List.of(file.packageName()));
+        Set<String> resolved = DECLARED.matcher(code)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toCollection(HashSet::new));
+        for (String declaration : file.imports()) {
+            String name = declaration.replaceAll("^import\\s++(?:static\\s)?|[\\s;]", "");
+            resolved.add(name.substring(name.lastIndexOf('.') + 1));
+            if (name.endsWith(".*")
+                    && name.length() < MAX_NAME_LENGTH
+                    && packages.size() < MAX_FILES
+                    && !name.matches("(?:java|org\\.apache)\\..*")) {
+                packages.add(name.substring(0, name.length() - 2));
+            }
+        }
+        return DOTTED_NAME
+                .matcher(file.text())
+                .results()
+                .filter(found -> isCodeOrWholeString(found, code, file.text()))
+                .map(MatchResult::group)
+                .filter(name -> name.length() < MAX_NAME_LENGTH)
+                .distinct()
+                .map(SolutionFiles::steps)
+                .filter(steps -> !steps.isEmpty() && !resolved.contains(steps.get(0)))
+                .flatMap(steps -> Stream.concat(
+                        packages.stream().map(each -> qualified(each, steps.get(0))),
+                        IntStream.rangeClosed(2, steps.size())
+                                .mapToObj(count -> String.join(".", steps.subList(0, count)))));
+    }
+
+    private static boolean isCodeOrWholeString(MatchResult name, String code, String text) {
+        return code.startsWith(name.group(), name.start())
+                || (code.startsWith("\"", name.start()) && text.startsWith('"' + name.group() + '"', name.start() - 1));
+    }
+
+    private static String qualified(String inPackage, String name) {
+        return inPackage.isEmpty() ? name : inPackage + "." + name;
+    }
+
+    private static List<String> steps(String name) {
+        return Stream.of(name.split("\\.", -1)).filter(step -> !step.isEmpty()).toList();
+    }
+}

@@ -1,0 +1,32 @@
+package quorumbook.repl.input;
+
+import quorumbook.repl.file.Sha256;
+
+/** A checksum in the last line of a generated source file. It tells a grader that the learner has not changed the code. */
+public final class StarterMark {
+    private static final String MARK = "// Quorumbook does not grade this file until its code changes. Checksum: ";
+
+    private StarterMark() {}
+
+    public static String addTo(String source) {
+        return source + MARK + checksum(source) + "\n";
+    }
+
+    /** An IDE may reformat a file and tidy its imports, so those changes do not count. */
+    public static boolean isUntouched(String source) {
+        return source.contains(MARK) && source.contains(checksum(source));
+    }
+
+    private static String checksum(String source) {
+        String outline = JavaOutline.of(source).code();
+        boolean hasTextBlock = source.contains("\"\"\"");
+        StringBuilder code = new StringBuilder();
+        for (int at = 0; at < outline.length(); at++) {
+            // The outline has blanks for comments and for the contents of text blocks.
+            code.append(outline.charAt(at) == ' ' && !hasTextBlock ? ' ' : source.charAt(at));
+        }
+        String withoutImports = code.toString().replaceAll("(?m)^import [\\w .*]++;", "");
+        return Sha256.of((withoutImports + SolutionFiles.commands(source)).replaceAll("\\s", ""))
+                .substring(0, 12);
+    }
+}
