@@ -11,6 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import quorumbook.labs.Report;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
@@ -23,6 +25,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
+import quorumbook.repl.ide.CheckResults;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.SubmissionText;
 import quorumbook.repl.page.Page;
@@ -55,6 +58,12 @@ final class CheckCli implements Callable<Integer> {
 
     @Option(names = "--seed", paramLabel = "N", description = "Draw the names and values from this seed.")
     private Optional<Long> seed = Optional.empty();
+
+    @Option(
+            names = "--results",
+            paramLabel = "FILE",
+            description = "Also write each check's verdict to this properties file.")
+    private Optional<Path> results = Optional.empty();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -94,7 +103,16 @@ final class CheckCli implements Callable<Integer> {
             screen.stream(
                     Screen.Stream.ERR, GraderLevel.warning(book, id, submission).plainText());
             screen.show(Page.of(Span.faint("seed " + drawn)));
+            results.ifPresent(target -> writeResults(examined.report(), target));
             return examined.report().outcome().exitCode();
+        }
+    }
+
+    private void writeResults(Report report, Path target) {
+        try {
+            CheckResults.write(report, target);
+        } catch (IOException e) {
+            throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, Submission.why(e)));
         }
     }
 

@@ -1,18 +1,25 @@
 package quorumbook.repl.cli;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.ide.DebugLab;
+import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -33,6 +40,12 @@ final class LabCli implements Callable<Integer> {
             description = "Such as zookeeper/tree; tree alone will do.")
     private Optional<String> exercise = Optional.empty();
 
+    @Option(
+            names = "--ide",
+            paramLabel = "DIR",
+            description = "Prepare the exercise for running and debugging the classes of this project.")
+    private Optional<Path> ide = Optional.empty();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -42,6 +55,7 @@ final class LabCli implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         PlainScreen screen = PlainScreen.ofStandardStreams();
+        Optional<IdeProject> project = ide.map(this::project);
         if (exercise.isEmpty()) {
             screen.show(list(Quorumbook.book(spec)));
             return 0;
@@ -51,13 +65,44 @@ final class LabCli implements Callable<Integer> {
         Lab lab = book.lab(Exercises.named(exercise.get(), book, spec)).orElseThrow();
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
-            Clusters.Live live = program.clusters().fresh(lab.cluster(), screen::busy);
+            Clusters.Live live = program.clusters()
+                    .fresh(
+                            project.isPresent() ? DebugLab.withLongSessions(lab.cluster()) : lab.cluster(),
+                            screen::busy);
+            Page prepared = project.isPresent() ? prepare(lab, live.cluster(), project.get()) : Page.empty();
             screen.idle();
-            screen.show(addresses(live.cluster()));
+            screen.show(addresses(live.cluster()).then(prepared));
             screen.stream(Screen.Stream.OUT, "Enter or Ctrl-C ends them.\n");
             System.in.read();
             return 0;
         }
+    }
+
+    private IdeProject project(Path folder) {
+        IdeProject project = new IdeProject(folder);
+        if (exercise.isEmpty()) {
+            throw Usage.wrong(spec, Message.of("Name the exercise: quorumbook lab EXERCISE --ide {0}", folder));
+        }
+        if (!project.exists()) {
+            throw Usage.wrong(
+                    spec, Message.of("{0} is not a Quorumbook project. Write one with: quorumbook ide {0}", folder));
+        }
+        return project;
+    }
+
+    /** The attempt stays open until the process ends, since its session may own ephemeral znodes of the exercise. */
+    private static Page prepare(Lab lab, Cluster cluster, IdeProject project) throws Exception {
+        Attempt attempt = Attempt.begin(lab, cluster, System.nanoTime());
+        DebugLab.publish(attempt, project);
+        Page.Writing page = Page.writing();
+        attempt.given().values().forEach((name, value) -> page.line(Span.code("  given(\"" + name + "\") = " + value)));
+        page.line(Span.plain("Now run or debug the main method of your class."));
+        if (cluster.spec() instanceof Ensemble) {
+            page.line(Span.plain(Message.of(
+                    "Sessions last {0} minutes here, so they survive a breakpoint. The ephemeral znodes of a client that you do not close stay that long.",
+                    DebugLab.SESSION_TIMEOUT.toMinutes())));
+        }
+        return page.done();
     }
 
     private static Page list(Book book) {

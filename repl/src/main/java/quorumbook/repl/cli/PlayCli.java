@@ -47,8 +47,12 @@ final class PlayCli implements Callable<Integer> {
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
 
+    @Mixin
+    private final ClassPathOption classPath = new ClassPathOption();
+
     @Override
     public Integer call() {
+        classPath.apply(spec);
         Prompt.Start start = new Prompt.Start(Quorumbook.course(spec), Optional.of(cluster()));
         return Quorumbook.prompt(spec).open(runtime.choice(), start);
     }

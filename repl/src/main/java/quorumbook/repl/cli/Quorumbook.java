@@ -8,6 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonException;
@@ -36,6 +37,7 @@ import quorumbook.repl.page.Screen;
             ProveCli.class,
             NewCli.class,
             DoctorCli.class,
+            IdeCli.class,
             LabCli.class,
             PlayCli.class,
             BenchCli.class,
@@ -54,6 +56,12 @@ public final class Quorumbook implements Callable<Integer> {
 
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
+
+    @Mixin
+    private final ClassPathOption classPath = new ClassPathOption();
+
+    @Spec
+    private CommandLine.Model.CommandSpec ownSpec = CommandLine.Model.CommandSpec.create();
 
     @Option(
             names = "--course",
@@ -122,6 +130,7 @@ public final class Quorumbook implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        classPath.apply(ownSpec);
         return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty()));
     }
 }

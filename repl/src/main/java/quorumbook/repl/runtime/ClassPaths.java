@@ -33,9 +33,18 @@ public final class ClassPaths {
     }
 
     public static List<Path> learner() {
+        return matching(LEARNERS);
+    }
+
+    /** The same with a logging backend, since a program that an IDE starts has no agent. */
+    public static List<Path> ide() {
+        return matching(Pattern.compile(LEARNERS.pattern() + "|slf4j-simple-.*"));
+    }
+
+    private static List<Path> matching(Pattern names) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
-                .filter(path -> LEARNERS.matcher(path.getFileName().toString()).matches())
+                .filter(path -> names.matcher(path.getFileName().toString()).matches())
                 .toList();
     }
 }

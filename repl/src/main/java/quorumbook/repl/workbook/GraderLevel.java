@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.Connections;
@@ -12,17 +13,32 @@ import quorumbook.repl.engine.Problem;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.ClassPaths;
+import quorumbook.repl.runtime.OwnLibraries;
 
-/** Warns of Java that works on the learner's JDK and that the grader's older Java would refuse. */
+/** Warns of Java that works on the learner's JDK and that the grader's older Java would refuse, and of libraries that the grader lacks. */
 public final class GraderLevel {
     private GraderLevel() {}
 
     /** Empty if there is no such line. */
     public static Page warning(Book book, LessonId exercise, String submission) {
+        Page.Writing page = Page.writing();
+        OwnLibraries.usedBy(submission)
+                .forEach(library -> page.line(Span.warning(Message.of(
+                        "Your solution of {0} uses {1} from --class-path, which the grader does not have. Change that before you hand in.",
+                        exercise, library.getFileName()))));
+        return page.page(newerJava(book, exercise, submission)).done();
+    }
+
+    /** Decides which imports and predefined names the lab has. */
+    public static Connections connectionsOf(Lab lab) {
+        return new Connections(address(lab, NodeId.Kind.ZK), address(lab, NodeId.Kind.KAFKA), Map.of());
+    }
+
+    private static Page newerJava(Book book, LessonId exercise, String submission) {
         Lab lab = book.lab(exercise).orElseThrow();
         int level = book.syllabus().javaLevel();
-        Connections cluster = new Connections(address(lab, NodeId.Kind.ZK), address(lab, NodeId.Kind.KAFKA), Map.of());
-        List<Problem> refused = JavaLevel.refusals(submission, level, ClassPaths.learner(), cluster);
+
+        List<Problem> refused = JavaLevel.refusals(submission, level, ClassPaths.learner(), connectionsOf(lab));
         if (refused.isEmpty()) {
             return Page.empty();
         }

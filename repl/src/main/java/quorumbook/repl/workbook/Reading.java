@@ -82,6 +82,10 @@ public final class Reading {
 
     /** The Markdown from "Your turn" up to the checks. Without that heading, the last section before the checks. */
     public String task() {
+        return task(lesson);
+    }
+
+    public static String task(Lesson lesson) {
         String text = lesson.blocks().stream()
                 .takeWhile(block -> !(block instanceof Block.CheckHints))
                 .map(Reading::markdown)

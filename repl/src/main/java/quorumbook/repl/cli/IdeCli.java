@@ -1,0 +1,55 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.ide.IdeProject;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Writes the project for a learner's IDE. */
+@Command(
+        name = "ide",
+        description = "Write a Maven project with a class for each programming exercise.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "It adds what is missing, and never overwrites your files."})
+final class IdeCli implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "DIR", description = "The folder of the project.")
+    private Path folder = Path.of("");
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() {
+        IdeProject project = new IdeProject(folder);
+        if (project.belongsToAnother()) {
+            throw Usage.wrong(spec, Message.of("{0} holds another Maven project. Name a new folder.", folder));
+        }
+        try {
+            IdeProject.Written written =
+                    project.write(Quorumbook.book(spec), Places.ofThisUser().home());
+            PlainScreen.ofStandardStreams()
+                    .show(Page.writing()
+                            .line(Span.good(Message.of(
+                                    "Solution classes in {0}: {1} written, {2} kept as they were.",
+                                    folder, written.created(), written.kept())))
+                            .line(
+                                    Span.plain(
+                                            "Open the folder in your IDE as a Maven project. Its README.md says how to check, debug and hand in."))
+                            .done());
+            return 0;
+        } catch (IOException e) {
+            throw Usage.wrong(
+                    spec, Message.of("Cannot write {0} ({1}). Name another folder.", folder, Submission.why(e)));
+        }
+    }
+}

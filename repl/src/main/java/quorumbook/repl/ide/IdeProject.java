@@ -1,0 +1,106 @@
+package quorumbook.repl.ide;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.StarterMark;
+import quorumbook.repl.runtime.ClassPaths;
+import quorumbook.repl.workbook.Reading;
+
+/** A Maven project with a class and a test for each exercise that has a starter. */
+public record IdeProject(Path folder) {
+    private static final String WORKBOOK = "src/main/java/quorumbook/Workbook.java";
+    private static final Pattern PLACEHOLDER = Pattern.compile("@(\\w+)@");
+
+    /** How many solution classes were written, and how many were there already. */
+    public record Written(int created, int kept) {}
+
+    public boolean exists() {
+        return Files.isRegularFile(ours("project.properties"));
+    }
+
+    public boolean belongsToAnother() {
+        return Files.exists(folder.resolve("pom.xml")) && !exists() && !Files.exists(folder.resolve(WORKBOOK));
+    }
+
+    /** Only the files in this folder are ever replaced. They hold paths and addresses of this machine. */
+    Path ours(String name) {
+        return folder.resolve(".quorumbook").resolve(name);
+    }
+
+    /** Adds the files that are missing. */
+    public Written write(Book book, Path home) throws IOException {
+        ProjectLibraries libraries = new ProjectLibraries(ClassPaths.ide());
+        Map<String, String> settings =
+                new HashMap<>(Map.of("home", home.toAbsolutePath().toString()));
+        book.course()
+                .ifPresent(course ->
+                        settings.put("course", course.root().toAbsolutePath().toString()));
+        store(ours("project.properties"), settings);
+        AtomicFiles.write(ours("class-path"), libraries.argumentFile());
+        Map<String, String> values = new HashMap<>(libraries.pomValues());
+        values.put("release", Integer.toString(book.syllabus().javaLevel()));
+        create("pom.xml", "pom", values);
+        create("README.md", "README", values);
+        create(".gitignore", "gitignore", values);
+        create("src/main/resources/simplelogger.properties", "simplelogger", values);
+        create(WORKBOOK, "Workbook", values);
+        create("src/test/java/quorumbook/Checks.java", "Checks", values);
+        List<SolutionClass> solutions = solutions(book);
+        int created = 0;
+        for (SolutionClass solution : solutions) {
+            String path = solution.packageName() + "/" + solution.name();
+            created += create("src/main/java/" + path + "Solution.java", "Solution", solution.values()) ? 1 : 0;
+            create("src/test/java/" + path + "Test.java", "Test", solution.values());
+        }
+        return new Written(created, solutions.size() - created);
+    }
+
+    private static List<SolutionClass> solutions(Book book) {
+        return book.syllabus().lessons().stream()
+                .flatMap(id -> book
+                        .starter(id)
+                        .flatMap(starter -> book.lab(id)
+                                .map(lab ->
+                                        new SolutionClass(lab, book.title(id), Reading.task(book.lesson(id)), starter)))
+                        .stream())
+                .toList();
+    }
+
+    /** Returns false, and writes nothing, if the file exists. */
+    private boolean create(String name, String template, Map<String, String> values) throws IOException {
+        Path file = folder.resolve(name);
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        try (InputStream in = Objects.requireNonNull(IdeProject.class.getResourceAsStream(template + ".txt"))) {
+            String text = PLACEHOLDER
+                    .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .replaceAll(found -> Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
+            AtomicFiles.write(file, name.endsWith(JavaFile.SUFFIX) ? StarterMark.addTo(text) : text);
+        }
+        return true;
+    }
+
+    static void store(Path file, Map<String, String> values) throws IOException {
+        Properties properties = new Properties();
+        properties.putAll(values);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        properties.store(bytes, "Written by Quorumbook");
+        AtomicFiles.write(file, bytes.toByteArray());
+    }
+}

@@ -1,0 +1,126 @@
+package quorumbook.repl.ide;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.lang.model.SourceVersion;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import quorumbook.labs.Lab;
+import quorumbook.repl.engine.Preload;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.workbook.GraderLevel;
+
+/**
+ * An exercise's starter as a class. Its methods and variables become instance members.
+ *
+ * @param task in Markdown
+ */
+record SolutionClass(Lab lab, String title, String task, String starter) {
+    private static final Pattern METHOD = Pattern.compile("(?m)^(?!private|record)\\w[^=(\n]* (\\w+)\\(([^)]*)\\)");
+
+    String packageName() {
+        return identifier(lab.id().track().replace("-", ""));
+    }
+
+    /** Without a suffix. A grader finds the exercise by this name. */
+    String name() {
+        return identifier(Pattern.compile("(?:^|-)(.)")
+                .matcher(lab.id().name())
+                .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT)));
+    }
+
+    private static String identifier(String name) {
+        return SourceVersion.isName(name) ? name : "_" + name;
+    }
+
+    /** For the templates of the class and its test. */
+    Map<String, String> values() {
+        return Map.of(
+                "exercise",
+                lab.id().toString(),
+                "package",
+                packageName(),
+                "name",
+                name(),
+                "imports",
+                imports(),
+                "javadoc",
+                javadoc(),
+                "members",
+                members(),
+                "calls",
+                sampleCalls());
+    }
+
+    private String imports() {
+        Set<String> imports = new TreeSet<>(Preload.importsFor(GraderLevel.connectionsOf(lab)));
+        if (imports.contains("import org.apache.kafka.clients.consumer.*;")) {
+            imports.add("import org.apache.kafka.clients.consumer.Consumer;");
+        }
+        starter.lines().filter(SolutionClass::isImport).forEach(imports::add);
+        return String.join("\n", imports);
+    }
+
+    private static boolean isImport(String line) {
+        return line.startsWith("import ");
+    }
+
+    private String members() {
+        return starter.lines()
+                .filter(line -> !isImport(line))
+                .dropWhile(String::isBlank)
+                .map(line -> line.startsWith(" ") || Language.of(line) == Language.JAVA
+                        ? line
+                        : SolutionFiles.COMMAND + " " + line)
+                .map(line -> ("    " + line).stripTrailing())
+                .collect(Collectors.joining("\n"))
+                .stripTrailing();
+    }
+
+    private String javadoc() {
+        String markdown = "**" + title + "**\n\n" + task.replaceFirst("^#.*", "");
+        String html = HtmlRenderer.builder()
+                .escapeHtml(true)
+                .build()
+                .render(Parser.builder().build().parse(markdown));
+        return html.replace("&quot;", "\"")
+                .replace("</p>", "\n")
+                .replace("</li>", "")
+                .replaceFirst("^<p>", "")
+                .replace("*/", "*&#47;")
+                .replace("\\", "&#92;")
+                .replace("@", "&#64;")
+                .replaceAll("<code>([^<&{}]*)</code>", "{@code $1}")
+                .strip()
+                .lines()
+                .map(line -> (" * " + line).stripTrailing())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** As comments, since only the learner knows which method is to be debugged. */
+    private String sampleCalls() {
+        return METHOD.matcher(starter)
+                .results()
+                .map(method -> "        // solution." + method.group(1) + "(" + sampleArguments(method.group(2)) + ");")
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String sampleArguments(String parameters) {
+        Set<String> given = lab.given(0).values().keySet();
+        return Pattern.compile("(\\S+) (\\w+)(?:,|$)")
+                .matcher(parameters)
+                .results()
+                .map(parameter -> {
+                    String name = parameter.group(2);
+                    return parameter.group(1).equals("String") && given.contains(name)
+                            ? "given(\"" + name + "\")"
+                            : name;
+                })
+                .collect(Collectors.joining(", "));
+    }
+}

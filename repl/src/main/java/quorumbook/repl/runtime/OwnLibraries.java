@@ -1,0 +1,83 @@
+package quorumbook.repl.runtime;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.jvm.Launch;
+
+/** The jars and class folders of {@code --class-path}. They are set once, before the prompt opens. Graders never have them. */
+public final class OwnLibraries {
+    private static volatile Map<Path, Set<String>> packages = Map.of();
+
+    private OwnLibraries() {}
+
+    /** @throws IllegalArgumentException if one cannot be read; the message is for the learner */
+    public static void use(List<Path> libraries) {
+        Map<Path, Set<String>> found = new LinkedHashMap<>();
+        for (Path library : libraries) {
+            try {
+                found.put(library.toAbsolutePath().normalize(), packagesIn(library));
+            } catch (IOException | UncheckedIOException e) {
+                throw new IllegalArgumentException(
+                        Message.of(
+                                "--class-path names {0}, which is not a readable jar or folder of classes.", library),
+                        e);
+            }
+        }
+        packages = found;
+    }
+
+    /** Ours and the agent come first, or the class-data archive would not fit. */
+    static List<Path> after(List<Path> ours) {
+        return packages.isEmpty()
+                ? ours
+                : Stream.of(ours, List.of(Launch.agentPath()), packages.keySet())
+                        .flatMap(Collection::stream)
+                        .toList();
+    }
+
+    /** Those with a package that the text names, in an import or in a setting. */
+    public static List<Path> usedBy(String submission) {
+        return packages.entrySet().stream()
+                .filter(library -> library.getValue().stream().anyMatch(name -> isNamedIn(submission, name)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean isNamedIn(String text, String packageName) {
+        return Pattern.compile("(?<![\\w.])" + Pattern.quote(packageName) + "\\.[\\p{Lu}*]")
+                .matcher(text)
+                .find();
+    }
+
+    private static Set<String> packagesIn(Path library) throws IOException {
+        if (Files.isDirectory(library)) {
+            try (Stream<Path> files = Files.walk(library)) {
+                return packagesOf(
+                        files.map(file -> library.relativize(file).toString().replace(File.separatorChar, '/')));
+            }
+        }
+        try (ZipFile jar = new ZipFile(library.toFile())) {
+            return packagesOf(jar.stream().map(ZipEntry::getName));
+        }
+    }
+
+    private static Set<String> packagesOf(Stream<String> files) {
+        return files.filter(name -> name.endsWith(".class") && name.contains("/"))
+                .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,127 @@
+package quorumbook.repl.ide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.intake.Earlier;
+import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.SolutionFiles;
+
+class IdeProjectTest {
+    private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
+    private static final Book BOOK = Book.in(HOME);
+    private static final List<String> EXERCISES = BOOK.syllabus().lessons().stream()
+            .filter(id -> BOOK.starter(id).isPresent())
+            .map(LessonId::toString)
+            .toList();
+
+    @TempDir
+    Path temporary;
+
+    private Path folder;
+    private Path lock;
+
+    @BeforeEach
+    void write() throws IOException {
+        folder = temporary.resolve("my project");
+        lock = folder.resolve("src/main/java/zookeeper/LockSolution.java");
+        new IdeProject(folder).write(BOOK, HOME);
+    }
+
+    private List<String> sources(String under) throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve(under))) {
+            return files.map(Path::toString)
+                    .filter(name -> name.endsWith(".java"))
+                    .toList();
+        }
+    }
+
+    private Map<String, Handed> handedIn() {
+        return Intakes.ofOneEach(List.of(folder), EXERCISES, EXERCISES, Earlier.NOBODY)
+                .learners()
+                .get(0)
+                .exercises();
+    }
+
+    private static void change(Path file, String from, String to) throws IOException {
+        Files.writeString(file, Files.readString(file).replace(from, to));
+    }
+
+    @Test
+    void everyStarterCompilesAsAClassWithTheInstalledJars() throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "@" + folder.resolve(".quorumbook/class-path"), "-encoding", "UTF-8", "-d", temporary.toString()));
+        arguments.addAll(sources("src/main"));
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
+
+        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+    }
+
+    @Test
+    void writingAgainAddsOnlyWhatIsMissing() throws IOException {
+        Files.writeString(lock, "mine");
+        Files.delete(lock.resolveSibling("MembershipSolution.java"));
+
+        assertThat(new IdeProject(folder).write(BOOK, HOME)).isEqualTo(new IdeProject.Written(1, EXERCISES.size() - 1));
+        assertThat(lock).hasContent("mine");
+    }
+
+    @Test
+    void aStarterThatWasOnlyReformattedIsNotHandedIn() throws IOException {
+        change(lock, "import java.io.*;", "// later");
+        change(lock, "    ", "\t");
+        change(lock, "\n", "\r\n");
+
+        assertThat(handedIn()).isEmpty();
+    }
+
+    @Test
+    void everyChangedClassIsTakenForItsExercise() throws IOException {
+        for (String file : sources("src/main")) {
+            change(Path.of(file), "press Enter", "press ENTER");
+        }
+
+        assertThat(handedIn())
+                .containsOnlyKeys(EXERCISES)
+                .allSatisfy((exercise, handed) ->
+                        assertThat(((Handed.Text) handed).text()).contains("quorumbook lab " + exercise + " "));
+    }
+
+    @Test
+    void theGraderTakesTheSameHelpersAsCheckEvenIfTheyAreNamedLikeExercises() throws IOException {
+        change(lock, "class LockSolution {", "class LockSolution { Lock lock; // Unused");
+        Files.writeString(
+                lock.resolveSibling("Lock.java"),
+                "package zookeeper; import util.*; class Lock { Configuration c; String setting = \"util.Named\"; }");
+        Files.writeString(lock.resolveSibling("Unused.java"), "package zookeeper; class Unused {");
+        Path util = Files.createDirectory(folder.resolve("src/main/java/util"));
+        Files.writeString(util.resolve("Configuration.java"), "package util; public class Configuration {}");
+        Files.writeString(util.resolve("Named.java"), "package util; public class Named {}");
+
+        String submission = SolutionFiles.read(lock);
+
+        assertThat(JavaSources.of(submission).orElseThrow().typeNames())
+                .containsExactly("LockSolution", "Lock", "Configuration", "Named");
+        assertThat(handedIn())
+                .containsExactly(Map.entry("zookeeper/lock", new Handed.Text(submission, Sha256.of(submission))));
+    }
+}
