@@ -44,7 +44,10 @@ final class Choice {
         if (handed.isEmpty()
                 && inventory.files().stream()
                         .allMatch(file -> file.name().exercise().isEmpty())) {
-            remarks.add("Nothing was handed in: it has no .jsh or .java file.");
+            remarks.add(
+                    inventory.hasUntouchedStarters()
+                            ? "Nothing was handed in: no class of the IDE project was changed."
+                            : "Nothing was handed in: it has no .jsh or .java file.");
         } else if (!unnamed().isEmpty()
                 && handed.values().stream().allMatch(Handed.Text.class::isInstance)
                 && !inventory.exercises().isEmpty()) {

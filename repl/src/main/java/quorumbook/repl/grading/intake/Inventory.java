@@ -82,6 +82,10 @@ final class Inventory {
         return obstacles;
     }
 
+    boolean hasUntouchedStarters() {
+        return project.hasUntouchedFiles();
+    }
+
     List<String> remarks() {
         return remarks;
     }

@@ -33,6 +33,10 @@ final class JavaProject {
         }
     }
 
+    boolean hasUntouchedFiles() {
+        return sources.values().stream().anyMatch(StarterMark::isUntouched);
+    }
+
     /** Leaves out untouched generated files, and helpers, which may be named like an exercise. */
     List<Found> solutions(List<Found> files) {
         List<Found> joined = files.stream()
