@@ -31,6 +31,14 @@ final class MissingLibraries {
                 rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
     }
 
+    /** For a source file, whose other errors mostly follow from the missing library. */
+    static List<Problem> explain(List<Problem> errors) {
+        Problem first = errors.get(0);
+        return first.isInAnImport() && NO_PACKAGE.matcher(first.message()).matches()
+                ? List.of(first.withMessage(withAdvice(first.message())))
+                : errors;
+    }
+
     private static String withAdvice(String error) {
         String libraries = Message.of(
                 "{0}\n{1}",

@@ -35,6 +35,10 @@ public record Problem(
         return new Problem(other, isError, from, to, line, column, lineText, file);
     }
 
+    boolean isInAnImport() {
+        return lineText.stripLeading().startsWith("import ");
+    }
+
     Problem in(String sourceFile) {
         return new Problem(message, isError, from, to, line, column, lineText, sourceFile);
     }

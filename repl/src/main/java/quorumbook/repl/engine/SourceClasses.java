@@ -72,9 +72,14 @@ final class SourceClasses {
             return Optional.empty();
         }
         if (!outcome.errors().isEmpty()) {
-            return isInScript && outcome.mayNeedSnippets()
+            // JShell skips an import that fails, so a released submission could have one that it does not use.
+            boolean onlyImportsFail = sources.files().size() == 1
+                    && !first.usesWorkbookClass()
+                    && outcome.errors().stream().allMatch(Problem::isInAnImport);
+            return onlyImportsFail || (isInScript && outcome.mayNeedSnippets())
                     ? Optional.empty()
-                    : Optional.of(new Result.Rejected(input, outcome.errors(), Optional.empty()));
+                    : Optional.of(RemovedApis.explain(
+                            new Result.Rejected(input, MissingLibraries.explain(outcome.errors()), Optional.empty())));
         }
         shell.types().filter(type -> names.contains(type.name())).toList().forEach(shell::drop);
         replace(replaced, List.of(new Entry(input, names, outcome.classes())));

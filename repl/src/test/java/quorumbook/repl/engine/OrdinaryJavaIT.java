@@ -169,6 +169,15 @@ final class OrdinaryJavaIT {
     }
 
     @Test
+    void aFileGetsTheSameAdviceAsASnippet() {
+        assertThat(open("A.java", "class A { Object o = consumer(\"g\").poll(5); }"))
+                .contains("poll(Duration.ofMillis(5))");
+        assertThat(open("A.java", "import no.such.Library;\nclass A { Library used; }"))
+                .contains("A.java:1", "The libraries here are");
+        assertThat(open("A.java", "import no.such.Library;\nclass A {}")).endsWith("created class A");
+    }
+
+    @Test
     void aClassInAScriptStillSeesItsSnippets() {
         assertThat(
                         type(
