@@ -78,7 +78,7 @@ class HistoryFileTest {
         HistoryFile.Kept kept = HistoryFile.read(file);
 
         assertThat(kept.history()).isEqualTo(Samples.everyKind());
-        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":40: torn off");
+        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":41: torn off");
     }
 
     @Test

@@ -39,6 +39,10 @@ public record ExampleText(List<Line> lines) {
         List<Step> steps = Counterexample.at(history, failure)
                 .map(example -> example.shortenedTo(rows).steps())
                 .orElse(List.of());
+        return of(steps);
+    }
+
+    private static ExampleText of(List<Step> steps) {
         List<String> workers = steps.stream()
                 .map(Step::worker)
                 .filter(name -> !name.isEmpty())
@@ -47,16 +51,7 @@ public record ExampleText(List<Line> lines) {
         int workerWidth = workers.size() < 2 ? 0 : Math.min(MAX_WORKER_WIDTH, widest(workers.stream())) + 2;
         List<Step> requests =
                 steps.stream().filter(step -> step.kind() == Kind.REQUEST).toList();
-        // A class may be one of several files, even if all of these requests come from it.
-        boolean oneFile = requests.stream()
-                        .flatMap(step -> step.source().stream())
-                        .map(SourceLine::file)
-                        .distinct()
-                        .count()
-                < 2;
-        Function<Step, String> source = step -> step.source()
-                .map(line -> oneFile && !line.file().endsWith(".java") ? source(line) : sourceWithFile(line))
-                .orElse("");
+        Function<Step, String> source = sources(requests);
         int sourceWidth = widest(requests.stream().map(source));
         int width = sourceWidth == 0 ? WIDTH : WIDTH - sourceWidth - 2;
         int replyWidth = widest(requests.stream().map(Step::reply));
@@ -73,6 +68,18 @@ public record ExampleText(List<Line> lines) {
                             from.isEmpty() ? cut(text, WIDTH) : Message.of("{0}{1}", column(text, sourceColumn), from));
                 })
                 .toList());
+    }
+
+    /** A class may be one of several files, even if all of these requests come from it, so it is always named. */
+    private static Function<Step, String> sources(List<Step> requests) {
+        long files = requests.stream()
+                .flatMap(step -> step.source().stream())
+                .map(SourceLine::file)
+                .distinct()
+                .count();
+        return step -> step.source()
+                .map(line -> files > 1 || line.file().endsWith(".java") ? sourceWithFile(line) : source(line))
+                .orElse("");
     }
 
     /** Typed code has no line numbers. The timeline has room for the line's text. */
