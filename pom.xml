@@ -64,6 +64,8 @@
         <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
         <fastcsv.version>4.1.0</fastcsv.version>
         <fastexcel.version>0.20.2</fastexcel.version>
+        <!-- Reads and writes gettext catalogues; loaded only for a language other than English. -->
+        <jgettext.version>0.15.1</jgettext.version>
         <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
         <juniversalchardet.version>2.5.2</juniversalchardet.version>
         <!-- Instruments the learner's classes for the fault search. -->
@@ -268,6 +270,11 @@
                 <groupId>org.ow2.asm</groupId>
                 <artifactId>asm</artifactId>
                 <version>${asm.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.fedorahosted.tennera</groupId>
+                <artifactId>jgettext</artifactId>
+                <version>${jgettext.version}</version>
             </dependency>
             <dependency>
                 <groupId>de.siegmar</groupId>

@@ -75,6 +75,10 @@
             <artifactId>asm</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.fedorahosted.tennera</groupId>
+            <artifactId>jgettext</artifactId>
+        </dependency>
+        <dependency>
             <groupId>de.siegmar</groupId>
             <artifactId>fastcsv</artifactId>
         </dependency>

@@ -1,4 +1,5 @@
 @import gg.jte.support.ForSupport
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.attempt.command.PromptAdvice
 @import quorumbook.repl.grading.report.ExercisePart
 @import quorumbook.repl.grading.report.HintWords
@@ -10,7 +11,7 @@
 @param CheckResult check
 !{var example = part.example(check);}
 <li class="${Standing.of(check.verdict()).look()}">
-    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(check.claim())}</span> <code>${check.id()}</code></p>
+    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(Texts.of(check.claim()))}</span> <code>${check.id()}</code></p>
     <dl>
         @if(check.verdict() == Outcome.FAIL)
             !{var moments = part.brokenAt(check);}
@@ -22,20 +23,20 @@
                 <div><dt>${detail.label()}</dt><dd>${detail.text()}</dd></div>
             @endfor
             @if(!PromptAdvice.see(check.see()).isBlank())
-                <div class="see"><dt>see</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
+                <div class="see"><dt>${Texts.of("see")}</dt><dd><code>${Plain.cut(check.see().strip())}</code></dd></div>
             @endif
             @if(!moments.isEmpty())
-                <div class="where"><dt>where</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">moment ${each.get()}</a>@endfor</dd></div>
+                <div class="where"><dt>${Texts.of("where")}</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">${Texts.of("moment {0}", each.get())}</a>@endfor</dd></div>
             @endif
             @if(!hint.isEmpty())
-                <div class="hint"><dt>hint</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
+                <div class="hint"><dt>${Texts.of("hint")}</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
             @endif
         @elseif(check.verdict() == Outcome.UNKNOWN)
             @template.report.row("unknown", check.why())
             @template.report.row("next", PromptAdvice.next(check.see()))
         @else
-            @template.report.row(name = check.verdict() == Outcome.PASS ? "seen" : "skipped", text = check.why())
+            @template.report.row(name = check.verdict() == Outcome.PASS ? Texts.of("seen") : "skipped", text = check.why())
         @endif
     </dl>
-    @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="The failing case">${example}</pre>@endif
+    @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="${Texts.of("The failing case")}">${example}</pre>@endif
 </li>

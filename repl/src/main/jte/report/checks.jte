@@ -1,11 +1,11 @@
-@import quorumbook.repl.grading.report.Document
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ExercisePart
 @import quorumbook.repl.grading.result.Outcome
 @param ExercisePart part
 !{var result = part.scored().result();}
 !{boolean passed = result.verdict() == Outcome.PASS;}
 @if(!result.checks().isEmpty())
-    @template.report.foldable(folded = passed, summary = Document.count(result.checks().size(), "claim") + ", and what showed that they hold", body = @`
-        <ol class="checks">@for(var check : result.checks())@template.report.check(part, check)@endfor</ol>
+    @template.report.foldable(folded = passed, summary = result.checks().size() == 1 ? Texts.of("1 claim, and what showed that they hold") : Texts.of("{0} claims, and what showed that they hold", result.checks().size()), body = @`
+        <ol class="checks">@for(var check : part.checks())@template.report.check(part, check)@endfor</ol>
     `)
 @endif

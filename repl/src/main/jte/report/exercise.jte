@@ -1,4 +1,4 @@
-@import quorumbook.labs.kit.Message
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ExercisePart
 @import quorumbook.repl.grading.report.Gradebook
 @import quorumbook.repl.grading.report.Plain
@@ -11,14 +11,14 @@
 !{var scored = part.scored();}
 !{var result = scored.result();}
 <section class="card" aria-labelledby="${exercise.anchor()}">
-    <h2 id="${exercise.anchor()}">@template.report.badge(Standing.of(result.verdict())) ${Plain.cut(exercise.title(), 200)} <code>${exercise.id()}</code></h2>
+    <h2 id="${exercise.anchor()}">@template.report.badge(Standing.of(result.verdict())) ${Plain.cut(Texts.of(exercise.title()), 200)} <code>${exercise.id()}</code></h2>
     <p class="score">${Score.of(scored).sentence()}</p>
     <p class="about">${part.about()}</p>
     @if(scored.points().capped().isPresent())
         <p class="remark limit">${scored.points().capped().get()}</p>
     @endif
     @if(result.verdict() == Outcome.UNKNOWN)
-        <p class="remark unknown">We could not tell, and that is not the learner&#39;s fault. It is for a person to look at; nothing is charged.</p>
+        <p class="remark unknown">${Texts.of("We could not tell, and that is not the learner's fault. It is for a person to look at; nothing is charged.")}</p>
     @endif
     @if(result.trouble().isPresent())
         <p class="remark ${result.blame() == AttemptResult.Blame.LEARNER ? "skipped" : "unknown"}">${Plain.cut(result.trouble().get())}</p>
@@ -27,7 +27,7 @@
         <p class="remark limit">${Plain.cut(limit)}</p>
     @endfor
     @if(!result.checks().isEmpty() && result.declared() > result.checks().size())
-        <p class="remark unknown">${result.declared() - result.checks().size()} of ${result.declared()} checks said nothing.</p>
+        <p class="remark unknown">${Texts.of("{0} of {1} checks said nothing.", result.declared() - result.checks().size(), result.declared())}</p>
     @endif
     @if(part.submission().isPresent())
         <div class="beside"><div>@template.report.checks(part)</div>@template.report.code(part.submission().get())</div>
@@ -39,13 +39,13 @@
     @elseif(part.isDrawn())
         <details open="open">@template.report.timeline(part.drawing())</details>
     @elseif(!part.moments().isEmpty())
-        <p class="about">The attempt has ${part.moments().size()} moments, too many to be drawn here. Its receipt has them all.</p>
+        <p class="about">${Texts.of("The attempt has {0} moments, too many to be drawn here. Its receipt has them all.", part.moments().size())}</p>
     @endif
     !{var printed = part.workerOutput();}
     @if(!printed.isEmpty())
-        <details><summary>${Message.of("What the program printed and threw")}</summary><pre tabindex="0" role="region" aria-label="${Message.of("What the program printed and threw")}">${printed}</pre></details>
+        <details><summary>${Texts.of("What the program printed and threw")}</summary><pre tabindex="0" role="region" aria-label="${Texts.of("What the program printed and threw")}">${printed}</pre></details>
     @endif
     @if(!part.output().isEmpty())
-        <details><summary>What the learner saw</summary><pre tabindex="0" role="region" aria-label="What the learner saw">${part.output()}</pre></details>
+        <details><summary>${Texts.of("What the learner saw")}</summary><pre tabindex="0" role="region" aria-label="${Texts.of("What the learner saw")}">${part.output()}</pre></details>
     @endif
 </section>

@@ -1,13 +1,15 @@
 @import gg.jte.Content
 @import java.util.List
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.Document
 @import quorumbook.repl.grading.result.Engine
+@import quorumbook.repl.i18n.Translator
 @param String title
 @param List<Engine> engines
 @param Content body
 <%-- The pages are well-formed XML too. --%>
 <!DOCTYPE html>
-<html lang="en">
+<html lang="${Translator.current().language()}">
 <head>
     <meta charset="utf-8"/>
     <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"/>
@@ -20,7 +22,7 @@
 ${body}
 <footer>
     @for(var engine : engines)
-        <p>Judged by Quorumbook ${engine.version()} with ZooKeeper ${engine.zookeeper()}, Kafka ${engine.kafka()}, and Kafka ${engine.kafkaOnZooKeeper()} on ZooKeeper, servers as ${engine.runtime()}, sandbox: ${engine.sandbox()}, Java ${engine.java()}.</p>
+        <p>${Texts.of("Judged by Quorumbook {0} with ZooKeeper {1}, Kafka {2}, and Kafka {3} on ZooKeeper, servers as {4}, sandbox: {5}, Java {6}.", engine.version(), engine.zookeeper(), engine.kafka(), engine.kafkaOnZooKeeper(), engine.runtime(), engine.sandbox(), engine.java())}</p>
     @endfor
 </footer>
 </body>

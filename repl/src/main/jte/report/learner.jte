@@ -1,3 +1,4 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.LearnerPage
 @import quorumbook.repl.grading.report.Plain
 @import quorumbook.repl.grading.rubric.Score
@@ -6,15 +7,15 @@
 !{var learner = page.learner();}
 !{var name = Plain.cut(book.name(learner), 80);}
 @template.report.layout(title = name, engines = page.engines(), body = @`
-    <a class="skip" href="#exercises">To the exercises</a>
+    <a class="skip" href="#exercises">${Texts.of("To the exercises")}</a>
     <header>
-        <nav><a href="../index.html">The class</a></nav>
+        <nav><a href="../index.html">${Texts.of("The class")}</a></nav>
         <h1><bdi>${name}</bdi></h1>
         @if(!book.name(learner).equals(learner))<p class="about"><code>${Plain.cut(learner, 80)}</code></p>@endif
         <div class="summary">@template.report.tally(book.tally(learner))<p class="score">${book.score(learner).sentence()}</p></div>
     </header>
     <main id="exercises" tabindex="-1">
-        <nav aria-label="Exercises"><ul class="contents">
+        <nav aria-label="${Texts.of("Exercises")}"><ul class="contents">
             @for(var exercise : book.exercises())
                 !{var scored = book.scored(learner, exercise);}
                 <li>

@@ -1,7 +1,8 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.timeline.HtmlTimeline
 @param HtmlTimeline view
-<summary>Timeline</summary>
+<summary>${Texts.of("Timeline")}</summary>
 <p class="about">${view.about()}</p>
 @template.timeline.picture(view)
 @template.timeline.legend(view)
-<details><summary>Every moment in words</summary>@template.timeline.moments(view)</details>
+<details><summary>${Texts.of("Every moment in words")}</summary>@template.timeline.moments(view)</details>

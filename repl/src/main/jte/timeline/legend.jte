@@ -1,3 +1,4 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.timeline.Drawing
 @import quorumbook.repl.page.timeline.HtmlTimeline
 @import quorumbook.repl.page.timeline.State
@@ -14,6 +15,6 @@
         @endif
     @endfor
     @if(view.timeline().troubles().stream().anyMatch(fault -> !fault.lanes().isEmpty()))
-        <li><svg aria-hidden="true"><line class="band" x1="50%" x2="50%" y2="100%"/></svg> a fault is in effect</li>
+        <li><svg aria-hidden="true"><line class="band" x1="50%" x2="50%" y2="100%"/></svg> ${Texts.of("a fault is in effect")}</li>
     @endif
 </ul>

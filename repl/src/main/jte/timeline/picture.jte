@@ -1,8 +1,9 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.timeline.Drawing
 @import quorumbook.repl.page.timeline.HtmlTimeline
 @param HtmlTimeline view
 !{var drawing = view.drawing();}
-<div class="picture${drawing.namesFit() ? "" : " narrow-lanes"}" style="--lanes: ${Math.max(1, drawing.lanes().size())}; --lane: ${drawing.laneWidth()}px" role="region" aria-label="${view.naming().what()}, key moments">
+<div class="picture${drawing.namesFit() ? "" : " narrow-lanes"}" style="--lanes: ${Math.max(1, drawing.lanes().size())}; --lane: ${drawing.laneWidth()}px" role="region" aria-label="${Texts.of("{0}, key moments", view.naming().what())}">
 <div class="lane-head" aria-hidden="true"><div class="names">
     @for(var lane : drawing.lanes())
         <span title="${lane.name()}: ${lane.kind().words()}"><span>${lane.name()}</span></span>
@@ -12,7 +13,7 @@
 @for(var row : drawing.rows())
     !{int number = row.first().number();}
     <li id="${view.naming().mark(row.first())}" class="${Drawing.kind(row)}">
-        <a href="#${view.naming().row(row.first())}" aria-label="Moment ${number}">${number}</a>
+        <a href="#${view.naming().row(row.first())}" aria-label="${Texts.of("Moment {0}", number)}">${number}</a>
         <span class="elapsed">${view.time(number)}</span>
         <%-- The upper half of a lane shows its state before the row, and the lower half its state after it. --%>
         <span class="lanes"><svg aria-hidden="true">
@@ -28,7 +29,7 @@
         </svg></span>
         <%-- A report links to each moment at which a check broke, not only to the first of a row. --%>
         !{var linked = row.moments().subList(1, row.broken().isEmpty() ? 1 : row.moments().size());}
-        <span class="mark-label">${row.words()}@for(var claim : row.broken())${" "}<strong class="broken-words">✗ Broken here: ${claim}</strong>@endfor@for(var moment : linked)<span id="${view.naming().mark(moment)}"></span>@endfor</span>
+        <span class="mark-label">${row.words()}@for(var claim : row.broken())${" "}<strong class="broken-words">✗ ${Texts.of("Broken here: {0}", claim)}</strong>@endfor@for(var moment : linked)<span id="${view.naming().mark(moment)}"></span>@endfor</span>
     </li>
 @endfor
 </ol>

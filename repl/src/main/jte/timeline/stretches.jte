@@ -1,22 +1,23 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.timeline.HtmlTimeline
 @import quorumbook.repl.page.timeline.State
 @param HtmlTimeline view
 !{int last = view.timeline().moments().size();}
 <div class="tables"><table>
-<caption>Faults first, then each lane.</caption>
-<thead><tr><th scope="col">Who</th><th scope="col">What</th><th scope="col" class="number">From</th><th scope="col" class="number">To</th></tr></thead>
+<caption>${Texts.of("Faults first, then each lane.")}</caption>
+<thead><tr><th scope="col">${Texts.of("Who")}</th><th scope="col">${Texts.of("What")}</th><th scope="col" class="number">${Texts.of("From")}</th><th scope="col" class="number">To</th></tr></thead>
 <tbody>
 @for(var fault : view.timeline().troubles())
     <tr>
-        <th scope="row">fault</th><td>${fault.words()}</td>
-        <td class="number">${view.time(fault.from())}</td><td class="number">${fault.to() > last ? "the end" : view.time(fault.to())}</td>
+        <th scope="row">${Texts.of("fault")}</th><td>${fault.words()}</td>
+        <td class="number">${view.time(fault.from())}</td><td class="number">${fault.to() > last ? Texts.of("the end") : view.time(fault.to())}</td>
     </tr>
 @endfor
 @for(var stretch : view.timeline().stretches())
     @if(stretch.state() != State.IS_THERE)
         <tr>
             <th scope="row">${stretch.lane().name()}</th><td>${stretch.state().words()}</td>
-            <td class="number">${view.time(stretch.from())}</td><td class="number">${stretch.to() > last ? "the end" : view.time(stretch.to())}</td>
+            <td class="number">${view.time(stretch.from())}</td><td class="number">${stretch.to() > last ? Texts.of("the end") : view.time(stretch.to())}</td>
         </tr>
     @endif
 @endfor

@@ -1,6 +1,8 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.i18n.Translator
 @import quorumbook.repl.workbook.web.CheckView
 @param quorumbook.repl.workbook.web.PageView page
-<header id="heading" data-attempt="${page.attempt()}" data-frames="${page.frames()}">
+<header id="heading" data-attempt="${page.attempt()}" data-frames="${page.frames()}" data-language="${Translator.current().language()}">
     <h1>${page.title()}</h1>
     <code>${page.lessonId()}</code>
     <p id="obstacle">${page.obstacle()}</p>
@@ -11,22 +13,22 @@
     <main id="stage"><p class="placeholder">${page.placeholder()}</p></main>
 @endif
 <aside id="side" hidden="${page.lessonHtml().isEmpty() && !page.hasExercise()}">
-    <section id="lesson" class="panel" aria-label="Lesson">
-        <div class="title"><h2>Lesson</h2></div>
-        <div class="content prose" tabindex="0" role="group" aria-label="Lesson text">$unsafe{page.lessonHtml()}</div>
+    <section id="lesson" class="panel" aria-label="${Texts.of("Lesson")}">
+        <div class="title"><h2>${Texts.of("Lesson")}</h2></div>
+        <div class="content prose" tabindex="0" role="group" aria-label="${Texts.of("Lesson text")}">$unsafe{page.lessonHtml()}</div>
     </section>
     @if(page.check().isPresent())
         !{CheckView check = page.check().get();}
-        <section id="check" class="panel" aria-label="Last check">
-            <div class="title"><h2>Last check</h2><strong class="outcome ${check.outcome()}">${check.summary()}</strong></div>
-            <ul class="content claims" tabindex="0" aria-label="Claims">
+        <section id="check" class="panel" aria-label="${Texts.of("Last check")}">
+            <div class="title"><h2>${Texts.of("Last check")}</h2><strong class="outcome ${check.outcome()}">${check.summary()}</strong></div>
+            <ul class="content claims" tabindex="0" aria-label="${Texts.of("Claims")}">
                 @for(CheckView.Claim claim : check.claims())
                     <li class="${claim.outcome()}">
                         <b role="img" aria-label="${claim.outcome()}">${claim.symbol()}</b>
                         <div>
                             ${claim.text()}
                             @if(claim.frame().isPresent())
-                                <button type="button" class="link" data-frame="${claim.frame().getAsLong()}">Show this moment</button>
+                                <button type="button" class="link" data-frame="${claim.frame().getAsLong()}">${Texts.of("Show this moment")}</button>
                             @endif
                             @if(!claim.details().isEmpty())
                                 <dl>
@@ -44,8 +46,8 @@
             </ul>
         </section>
     @elseif(page.hasExercise())
-        <section id="check" class="panel" aria-label="Last check">
-            <div class="title"><h2>Last check</h2><span>None yet. Type <code>/check</code>.</span></div>
+        <section id="check" class="panel" aria-label="${Texts.of("Last check")}">
+            <div class="title"><h2>${Texts.of("Last check")}</h2><span>${Texts.of("None yet. Type")} <code>/check</code>.</span></div>
         </section>
     @endif
 </aside>

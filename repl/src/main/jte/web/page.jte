@@ -1,10 +1,12 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.i18n.Translator
 @param quorumbook.repl.workbook.web.PageView page
 <!doctype html>
-<html lang="en">
+<html lang="${Translator.current().language()}">
 <head>
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1">
-    <title>Your cluster · Quorumbook</title>
+    <title>${Texts.of("Your cluster · Quorumbook")}</title>
     <link rel="icon" href="data:,">
     <link rel="stylesheet" href="picture.css">
     <link rel="stylesheet" href="web.css">
@@ -13,12 +15,20 @@
 <body>
 @template.web.live(page)
 <footer>
-    <button id="freeze" type="button" aria-keyshortcuts="F">Freeze</button>
-    <button id="back" type="button" aria-keyshortcuts="ArrowLeft">← Back</button>
-    <button id="forward" type="button" aria-keyshortcuts="ArrowRight">Forward →</button>
-    <input id="position" type="range" min="0" max="0" aria-label="Moment of the attempt">
-    <strong id="mode">Connecting</strong>
+    <button id="freeze" type="button" aria-keyshortcuts="F">${Texts.of("Freeze")}</button>
+    <button id="back" type="button" aria-keyshortcuts="ArrowLeft">${Texts.of("← Back")}</button>
+    <button id="forward" type="button" aria-keyshortcuts="ArrowRight">${Texts.of("Forward →")}</button>
+    <input id="position" type="range" min="0" max="0" aria-label="${Texts.of("Moment of the attempt")}">
+    <strong id="mode">${Texts.of("Connecting")}</strong>
 </footer>
-<p id="message" role="status"></p>
+<p id="message" role="status"
+   data-text-frozen="${Texts.of("Frozen at {0}")}"
+   data-text-live="${Texts.of("● Live")}"
+   data-text-disconnected="${Texts.of("Disconnected. Type /web at the prompt.")}"
+   data-text-resume="${Texts.of("Go live")}"
+   data-text-freeze="${Texts.of("Freeze")}"
+   data-text-silent="${Texts.of("The workbook does not answer.")}"
+   data-text-past="${Texts.of("This is the past. Go live to act on a server.")}"
+   data-text-inapplicable="${Texts.of("That does not apply to {0} now.")}"></p>
 </body>
 </html>

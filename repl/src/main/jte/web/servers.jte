@@ -1,7 +1,8 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.workbook.web.ServerCard
 @import quorumbook.repl.workbook.web.ServerRow
 @param ServerRow row
-<section id="servers-${row.name()}" class="panel servers" aria-label="${row.name()} servers" style="--count: ${row.cards().size()}">
+<section id="servers-${row.name()}" class="panel servers" aria-label="${Texts.of("{0} servers", row.name())}" style="--count: ${row.cards().size()}">
     <div class="title"><h2>${row.name()}</h2><span>${row.summary()}</span>@template.web.age(row.age())</div>
     <div class="diagram">
         @if(row.canVote())
@@ -23,7 +24,7 @@
                         @endfor
                         <span class="remark">${card.note()}</span>
                     </summary>
-                    <div class="menu" role="group" aria-label="Actions for ${card.name()}">
+                    <div class="menu" role="group" aria-label="${Texts.of("Actions for {0}", card.name())}">
                         @for(ServerCard.Choice choice : card.choices())
                             <button type="button" data-verb="${choice.action().verb()}" aria-disabled="${String.valueOf(!choice.applies())}">
                                 <code>/${choice.action().verb()} ${card.name()}</code> <small>${choice.action().hint()}</small>

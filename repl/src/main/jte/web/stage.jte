@@ -1,3 +1,4 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.workbook.web.ServerRow
 @import quorumbook.repl.workbook.web.StageView
 @param StageView stage
@@ -14,8 +15,8 @@
         @if(stage.topics().isPresent())
             @template.web.topics(stage.topics().get())
         @endif
-        <section id="events" class="panel" aria-label="Events">
-            <div class="title"><h2>Events</h2><small>newest first</small></div>
+        <section id="events" class="panel" aria-label="${Texts.of("Events")}">
+            <div class="title"><h2>${Texts.of("Events")}</h2><small>${Texts.of("newest first")}</small></div>
             <ol class="content">
                 @for(StageView.EventLine line : stage.events())
                     <li id="event-${line.key()}" class="${line.caption().kind().style()} ${line.position()}">
@@ -26,7 +27,7 @@
                         </button>
                     </li>
                 @else
-                    <li class="note">Nothing has happened yet. Click a server to stop or start it.</li>
+                    <li class="note">${Texts.of("Nothing has happened yet. Click a server to stop or start it.")}</li>
                 @endfor
             </ol>
         </section>

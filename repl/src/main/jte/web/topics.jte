@@ -1,8 +1,9 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.workbook.web.TopicsView
 @param TopicsView topics
-<section id="topics" class="panel" aria-label="Partitions">
-    <div class="title"><h2>Partitions</h2>@template.web.age(topics.age())</div>
-    <div class="content" tabindex="0" role="group" aria-label="Replicas and consumer groups">
+<section id="topics" class="panel" aria-label="${Texts.of("Partitions")}">
+    <div class="title"><h2>${Texts.of("Partitions")}</h2>@template.web.age(topics.age())</div>
+    <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Replicas and consumer groups")}">
         @for(TopicsView.Block block : topics.blocks())
             <div class="partition">
                 <h3><code>${block.name()}</code> <small>${block.leader()}</small> <span class="tag ${block.degraded() ? "degraded" : ""}">${block.isr()}</span></h3>
@@ -20,7 +21,7 @@
             <p class="note">${topics.note()}</p>
         @endif
         @if(!topics.blocks().isEmpty())
-            <p class="note">Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag. Groups: @template.web.age(topics.groupAge())</p>
+            <p class="note">${Texts.of("Solid: up to the high watermark (HW), or a group's committed offset. Striped: up to the log end, or a group's lag. Groups:")} @template.web.age(topics.groupAge())</p>
         @endif
     </div>
 </section>

@@ -1,8 +1,9 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.workbook.web.TreeView
 @param TreeView tree
-<section id="tree" class="panel" aria-label="Znodes">
-    <div class="title"><h2>Znodes</h2>@template.web.age(tree.age())</div>
-    <div class="content" tabindex="0" role="group" aria-label="Znode tree">
+<section id="tree" class="panel" aria-label="${Texts.of("Znodes")}">
+    <div class="title"><h2>${Texts.of("Znodes")}</h2>@template.web.age(tree.age())</div>
+    <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Znode tree")}">
         <ul>
             @for(TreeView.Line line : tree.lines())
                 <li style="--depth: ${line.depth()}" aria-level="${line.depth() + 1}">
@@ -20,7 +21,7 @@
             <p class="note">${note}</p>
         @endfor
         @if(!tree.lines().isEmpty())
-            <p class="note">Watches: @template.web.age(tree.watchAge())</p>
+            <p class="note">${Texts.of("Watches:")} @template.web.age(tree.watchAge())</p>
         @endif
     </div>
 </section>

@@ -17,6 +17,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.SteadyClock;
 import quorumbook.labs.observe.MetadataLog;
+import quorumbook.labs.text.Texts;
 
 /** One learner, one lab, one seed, one cluster: from the prepared beginning to as many verdicts as are asked for. */
 public final class Attempt implements AutoCloseable {
@@ -113,8 +114,9 @@ public final class Attempt implements AutoCloseable {
      */
     public boolean predict(String question, String answer) throws Exception {
         if (!lab.questions().containsKey(question)) {
-            throw new IllegalArgumentException("This exercise asks no question '" + question + "'; it asks "
-                    + String.join(", ", lab.questions().keySet()) + ".");
+            throw new IllegalArgumentException(Texts.of(
+                    "This exercise asks no question '{0}'; it asks {1}.",
+                    question, String.join(", ", lab.questions().keySet())));
         }
         String sealed = given().fill(answer).strip();
         boolean readable = lab.isReadable(given(), question, sealed);
@@ -142,7 +144,8 @@ public final class Attempt implements AutoCloseable {
             throw e;
         } catch (Exception e) {
             if (Trouble.isSilenceOf(cluster())) {
-                throw new Trouble("The answer is not sealed: the servers did not say how things stand (" + e + ").", e);
+                throw new Trouble(
+                        Texts.of("The answer is not sealed: the servers did not say how things stand ({0}).", e), e);
             }
             throw e;
         }
@@ -184,7 +187,7 @@ public final class Attempt implements AutoCloseable {
         try {
             lab.clear(bench);
         } catch (IOException e) {
-            throw new ClusterException("Cannot clear what " + lab.id() + " has left: " + e.getMessage(), e);
+            throw new ClusterException(Texts.of("Cannot clear what {0} has left: {1}", lab.id(), e.getMessage()), e);
         }
     }
 

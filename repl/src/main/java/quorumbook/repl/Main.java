@@ -14,6 +14,7 @@ import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.Quorumbook;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.TranslationException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -21,6 +22,7 @@ import quorumbook.repl.page.Span;
 /** Where the program begins: the prompt at once if nothing else is asked for, else the command line. */
 public final class Main {
     static final int TROUBLE = 4;
+    private static final int USAGE = 3;
 
     private Main() {}
 
@@ -55,11 +57,12 @@ public final class Main {
                     RuntimeChoice.named(System.getenv().getOrDefault("QUORUMBOOK_RUNTIME", "auto"));
             // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
             return arguments.length == 0 && choice.isPresent()
-                    ? PromptLauncher.open(choice.get(), new Prompt.Start(Optional.empty(), Optional.empty()))
+                    ? PromptLauncher.open(
+                            choice.get(), new Prompt.Start(Optional.empty(), Optional.empty(), Optional.empty()))
                     : Quorumbook.run(arguments, PromptLauncher::open);
-        } catch (ClusterException | LessonException e) {
+        } catch (ClusterException | LessonException | TranslationException e) {
             PlainScreen.ofStandardStreams().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));
-            return TROUBLE;
+            return e instanceof TranslationException ? USAGE : TROUBLE;
         }
     }
 

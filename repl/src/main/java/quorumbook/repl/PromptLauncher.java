@@ -22,6 +22,9 @@ import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.ScriptedRun;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.LanguageSetting;
+import quorumbook.repl.i18n.Languages;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -53,6 +56,7 @@ final class PromptLauncher {
                     ? usual.forCourse(book.course().get().name())
                     : usual;
             book.lesson(book.syllabus().first()); // read ahead
+            selectLanguage(book.languages(), start, new LanguageSetting(usual.data()), finding);
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = found(finding);
             return terminal.isEmpty()
@@ -61,6 +65,26 @@ final class PromptLauncher {
         } catch (RuntimeException e) {
             found(finding).ifPresent(InteractiveScreen::close);
             throw e;
+        }
+    }
+
+    /** Only a terminal gets a language that was not asked for, so that scripts keep their output. */
+    private static void selectLanguage(
+            Languages languages,
+            Prompt.Start start,
+            LanguageSetting setting,
+            FutureTask<Optional<InteractiveScreen>> terminal) {
+        Optional<String> requested = LanguageSetting.requested(start.language(), System.getenv());
+        if (requested.isPresent()) {
+            languages.load(requested.get()).select();
+            if (found(terminal).isPresent()) {
+                setting.remember(Translator.current());
+            }
+            return;
+        }
+        String preferred = setting.preferred(languages, System.getenv());
+        if (!preferred.equals(Translator.ENGLISH.language()) && found(terminal).isPresent()) {
+            languages.load(preferred).select();
         }
     }
 

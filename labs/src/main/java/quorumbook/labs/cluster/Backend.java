@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
 
 /** One way to run servers. Found by {@code ServiceLoader}. */
 public interface Backend {
@@ -89,7 +90,7 @@ public interface Backend {
      * @throws ClusterException if this runtime cannot do that
      */
     default StandaloneBroker launchBroker(Run run, Map<String, String> settings) {
-        throw new ClusterException("The runtime " + name() + " starts only the clusters of labs.");
+        throw new ClusterException(Texts.of("The runtime {0} starts only the clusters of labs.", name()));
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 
 /** The backends that are on the class path, and the choice among them. */
 public final class Backends {
@@ -60,7 +61,7 @@ public final class Backends {
             Optional<String> avoid = choice == RuntimeChoice.AUTO ? backend.reasonToAvoid() : Optional.empty();
             Availability availability = avoid.isPresent()
                     ? new Availability.Unavailable(
-                            avoid.get(), "To try it anyway, use --runtime " + backend.name() + ".")
+                            avoid.get(), Texts.of("To try it anyway, use --runtime {0}.", backend.name()))
                     : backend.availability();
             if (availability instanceof Availability.Unavailable no) {
                 refused.add(no);

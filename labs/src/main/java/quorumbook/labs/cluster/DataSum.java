@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 
 /**
  * What a data folder holds, as two of them are compared: equal if the same files have the same bytes.
@@ -73,13 +74,14 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
     public static List<String> setBack(NodeId node, DataSum before, DataSum kept, DataSum now) {
         if (!now.equals(kept)) {
             throw new ClusterException(
-                    "The data folder of " + node + " holds " + now + " after it was to be set back to " + kept + ".");
+                    Texts.of("The data folder of {0} holds {1} after it was to be set back to {2}.", node, now, kept));
         }
         if (before.equals(kept)) {
-            throw new ClusterException("The data folder of " + node + " still held " + kept
-                    + ", as when it was kept: there was nothing to set back.");
+            throw new ClusterException(Texts.of(
+                    "The data folder of {0} still held {1}, as when it was kept: there was nothing to set back.",
+                    node, kept));
         }
-        return List.of("the data folder held " + before, "it holds " + now + " again");
+        return List.of(Texts.of("the data folder held {0}", before), Texts.of("it holds {0} again", now));
     }
 
     /** As it is shown: {@code 5 files of 1290 bytes (sha-256 0d3fa1c2…)}. */
@@ -88,7 +90,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
         MessageDigest all = sha256();
         digests.forEach((path, digest) -> all.update((path + "\n" + digest + "\n").getBytes(StandardCharsets.UTF_8)));
         String shown = HexFormat.of().formatHex(all.digest()).substring(0, SHOWN);
-        return digests.size() + " files of " + bytes + " bytes (sha-256 " + shown + "…)";
+        return Texts.of("{0} files of {1} bytes (sha-256 {2}…)", digests.size(), bytes, shown);
     }
 
     private static MessageDigest sha256() {

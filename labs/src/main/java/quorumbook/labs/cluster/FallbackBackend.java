@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import quorumbook.labs.text.Texts;
 
 /** Uses the preferred runtime until it fails to pull an image or to start a cluster, and the other one from then on. */
 final class FallbackBackend implements Backend {
@@ -78,13 +79,15 @@ final class FallbackBackend implements Backend {
         } catch (ClusterException e) {
             e.addSuppressed(failure);
             throw new ClusterException(
-                    "%s Servers cannot run as %s either: %s"
-                            .formatted(failure.getMessage(), fallback.name(), e.getMessage()),
+                    Texts.of(
+                            "{0} Servers cannot run as {1} either: {2}",
+                            failure.getMessage(), fallback.name(), e.getMessage()),
                     e);
         }
         if (switched.complete(fallback)) {
-            onFallback.accept("Servers now run as %s instead of %s. %s"
-                    .formatted(fallback.name(), preferred.name(), failure.getMessage()));
+            onFallback.accept(Texts.of(
+                    "Servers now run as {0} instead of {1}. {2}",
+                    fallback.name(), preferred.name(), failure.getMessage()));
         }
         return result;
     }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import quorumbook.labs.cluster.NodeSpec.Duty;
+import quorumbook.labs.text.Texts;
 
 /**
  * ZooKeeper servers that somebody else installs: server {@code zkN} is started from {@code zkN/zoo.cfg} below the folder, as
@@ -24,7 +25,8 @@ public record HandInstalled(Path folder, List<Doors> doors) implements ClusterSp
 
     public HandInstalled {
         if (!folder.isAbsolute() || doors.isEmpty()) {
-            throw new IllegalArgumentException(doors.size() + " servers cannot be installed in " + folder);
+            throw new IllegalArgumentException(
+                    Texts.of("{0} servers cannot be installed in {1}", doors.size(), folder));
         }
         doors = List.copyOf(doors);
     }
@@ -57,6 +59,6 @@ public record HandInstalled(Path folder, List<Doors> doors) implements ClusterSp
 
     @Override
     public String describe() {
-        return doors.size() + " ZooKeeper servers that you install";
+        return Texts.of("{0} ZooKeeper servers that you install", doors.size());
     }
 }

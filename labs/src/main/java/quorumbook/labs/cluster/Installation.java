@@ -2,6 +2,7 @@ package quorumbook.labs.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import quorumbook.labs.text.Texts;
 
 /**
  * The folder that Quorumbook runs from: a clone that Maven has built, or an unpacked package.
@@ -34,7 +35,8 @@ public record Installation(Path home) {
     public String repairAdvice() {
         return isPackage()
                 ? "Unpack the package again, into an empty folder."
-                : "Run `mvn package` in " + home
-                        + " once with a connection to Maven Central; afterwards it works offline.";
+                : Texts.of(
+                        "Run `mvn package` in {0} once with a connection to Maven Central; afterwards it works offline.",
+                        home);
     }
 }

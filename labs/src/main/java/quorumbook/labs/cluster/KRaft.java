@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeSpec.Duty;
+import quorumbook.labs.text.Texts;
 
 /**
  * A Kafka cluster with its metadata quorum (KIP-500). With {@code controllers == 0} every broker is a controller too.
@@ -15,7 +16,7 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
     public KRaft {
         if (brokers < 1 || controllers < 0 || spareBrokers < 0) {
             throw new IllegalArgumentException(
-                    brokers + " brokers and " + controllers + " controllers make no cluster");
+                    Texts.of("{0} brokers and {1} controllers make no cluster", brokers, controllers));
         }
     }
 
@@ -69,10 +70,12 @@ public record KRaft(int brokers, int controllers, Initially initially, int spare
 
     @Override
     public String describe() {
-        String nodes = brokers == 1 ? "one Kafka broker" : brokers + " Kafka brokers";
+        String nodes = brokers == 1 ? "one Kafka broker" : Texts.of("{0} Kafka brokers", brokers);
         String running = isCombined()
                 ? nodes
-                : nodes + " and " + (controllers == 1 ? "one controller" : controllers + " controllers");
-        return spareBrokers == 0 ? running : running + " and " + spareBrokers + " spare";
+                : Texts.of(
+                        "{0} and {1}",
+                        nodes, controllers == 1 ? "one controller" : Texts.of("{0} controllers", controllers));
+        return spareBrokers == 0 ? running : Texts.of("{0} and {1} spare", running, spareBrokers);
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeSpec.Duty;
+import quorumbook.labs.text.Texts;
 
 /** Kafka 3.9 on a ZooKeeper ensemble: the controller is whoever creates {@code /controller} first. */
 public record KafkaOnZooKeeper(int brokers, Ensemble ensemble) implements ClusterSpec {
@@ -22,6 +23,9 @@ public record KafkaOnZooKeeper(int brokers, Ensemble ensemble) implements Cluste
 
     @Override
     public String describe() {
-        return (brokers == 1 ? "one Kafka 3.9 broker" : brokers + " Kafka 3.9 brokers") + " on " + ensemble.describe();
+        return Texts.of(
+                "{0} on {1}",
+                brokers == 1 ? "one Kafka 3.9 broker" : Texts.of("{0} Kafka 3.9 brokers", brokers),
+                ensemble.describe());
     }
 }

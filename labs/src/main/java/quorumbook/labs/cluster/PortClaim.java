@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.Optional;
 import java.util.Random;
+import quorumbook.labs.text.Texts;
 
 /**
  * Keeps other clusters on this machine from a TCP port of 127.0.0.1, also while its server is down. The claim is a UDP socket with
@@ -53,8 +54,9 @@ public final class PortClaim implements AutoCloseable {
             }
             claim.ifPresent(PortClaim::close);
         }
-        throw new ClusterException("No free port was found %s on %s. End programs that hold many ports, then try again."
-                .formatted(PortRange.ANY.describe(), HOST));
+        throw new ClusterException(Texts.of(
+                "No free port was found {0} on {1}. End programs that hold many ports, then try again.",
+                PortRange.ANY.describe(), HOST));
     }
 
     private static Optional<DatagramSocket> bind(String address, int port) {
@@ -63,7 +65,7 @@ public final class PortClaim implements AutoCloseable {
         } catch (BindException e) {
             return Optional.empty();
         } catch (SocketException e) {
-            throw new ClusterException("Cannot claim port " + port + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot claim port {0} ({1}).", port, e.getMessage()), e);
         }
     }
 

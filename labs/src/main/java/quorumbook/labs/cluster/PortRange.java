@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster;
 
 import java.util.random.RandomGenerator;
+import quorumbook.labs.text.Texts;
 
 /**
  * Where the ports of servers lie. Both ranges are below those from which systems take the ports of outgoing connections (Linux
@@ -37,6 +38,6 @@ public enum PortRange {
 
     /** For a sentence: "between 10000 and 20999". */
     public String describe() {
-        return "between " + first + " and " + (first + size - 1);
+        return Texts.of("between {0} and {1}", first, first + size - 1);
     }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 
 /**
  * One living workbook on this machine: an id, a folder of its own, and a lock that the kernel drops when the process
@@ -50,8 +51,10 @@ public final class Run implements AutoCloseable {
             return new Run(state, id, channel);
         } catch (IOException e) {
             throw new ClusterException(
-                    "Cannot write to " + state + " (" + e.getMessage() + "). Free some space there or set "
-                            + "QUORUMBOOK_STATE to a folder that you can write to.",
+                    Texts.of(
+                            "Cannot write to {0} ({1}). Free some space there or set QUORUMBOOK_STATE to a folder that"
+                                    + " you can write to.",
+                            state, e.getMessage()),
                     e);
         }
     }
@@ -111,7 +114,7 @@ public final class Run implements AutoCloseable {
     /** Removes the folder of a dead run with all that is in it, and forgets the run. */
     public void forget(String run) {
         if (isAlive(run)) {
-            throw new IllegalArgumentException("run " + run + " is alive");
+            throw new IllegalArgumentException(Texts.of("run {0} is alive", run));
         }
         try {
             Folders.delete(folder(run));

@@ -3,6 +3,7 @@ package quorumbook.labs.cluster;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /** What {@code --runtime} or {@code QUORUMBOOK_RUNTIME} asks for. */
 public enum RuntimeChoice {
@@ -22,7 +23,7 @@ public enum RuntimeChoice {
     public static RuntimeChoice of(String word) {
         return named(word)
                 .orElseThrow(() -> new ClusterException(
-                        "There is no runtime '" + word + "'; there are auto, containers and processes."));
+                        Texts.of("There is no runtime '{0}'; there are auto, containers and processes.", word)));
     }
 
     public String word() {

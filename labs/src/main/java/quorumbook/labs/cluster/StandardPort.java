@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.text.Texts;
 
 /**
  * The client port that tutorials use, and the node that gets it in the playground. A server of the user's own may listen there,
@@ -35,7 +36,7 @@ public record StandardPort(NodeId node, int number) {
                     .flatMap(claim -> claim);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("The wait for port " + number + " was interrupted.", e);
+            throw new ClusterException(Texts.of("The wait for port {0} was interrupted.", number), e);
         }
     }
 

@@ -1,21 +1,23 @@
 package quorumbook.labs.cluster;
 
+import quorumbook.labs.text.Texts;
+
 /** In which condition a verb makes sense, and what is said when it does not: the same words for every backend. */
 public record VerbRules(Cluster cluster) {
     /** For start and whatever touches a data folder. */
     public void mustNotRun(NodeId node) {
         switch (cluster.condition(node)) {
             case STOPPED, DIED -> {}
-            case PAUSED -> throw refusal(node, "is paused; /resume " + node + " or /kill " + node + " first");
-            case RUNNING, ISOLATED -> throw refusal(node, "is running; /stop " + node + " first");
+            case PAUSED -> throw refusal(node, Texts.of("is paused; /resume {0} or /kill {1} first", node, node));
+            case RUNNING, ISOLATED -> throw refusal(node, Texts.of("is running; /stop {0} first", node));
         }
     }
 
     /** For kill and isolate. */
     public void mustRun(NodeId node) {
         switch (cluster.condition(node)) {
-            case STOPPED -> throw refusal(node, "is not running; /start " + node + " first");
-            case DIED -> throw refusal(node, "has died already; /start " + node + " brings it back");
+            case STOPPED -> throw refusal(node, Texts.of("is not running; /start {0} first", node));
+            case DIED -> throw refusal(node, Texts.of("has died already; /start {0} brings it back", node));
             case RUNNING, PAUSED, ISOLATED -> {}
         }
     }
@@ -24,7 +26,7 @@ public record VerbRules(Cluster cluster) {
     public void mustListen(NodeId node) {
         mustRun(node);
         if (cluster.condition(node) == Condition.PAUSED) {
-            throw refusal(node, "is paused; /resume " + node + " first");
+            throw refusal(node, Texts.of("is paused; /resume {0} first", node));
         }
     }
 
@@ -36,6 +38,6 @@ public record VerbRules(Cluster cluster) {
     }
 
     private static ClusterException refusal(NodeId node, String words) {
-        return new ClusterException(node + " " + words + ".");
+        return new ClusterException(Texts.of("{0} {1}.", node, words));
     }
 }

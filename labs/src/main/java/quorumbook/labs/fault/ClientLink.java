@@ -20,6 +20,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.text.Texts;
 
 /**
  * A relay in front of one server's door for clients, in either backend. Whoever calls {@link #endpoint} reaches the server,
@@ -56,7 +57,7 @@ public final class ClientLink implements AutoCloseable {
             return new ClientLink(
                     node, target, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversation);
         } catch (IOException e) {
-            throw new UncheckedIOException("no port on loopback for a link to " + node, e);
+            throw new UncheckedIOException(Texts.of("no port on loopback for a link to {0}", node), e);
         }
     }
 
@@ -81,7 +82,7 @@ public final class ClientLink implements AutoCloseable {
         gate.cut();
         int ended = hangUpAll();
         try {
-            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), ended + " connections ended", refusal());
+            return proof(LinkVerb.CUT_FROM_CLIENTS.id(), Texts.of("{0} connections ended", ended), refusal());
         } catch (ClusterException e) {
             pass();
             throw e;
@@ -93,9 +94,9 @@ public final class ClientLink implements AutoCloseable {
         requireZooKeeper("sessions of ");
         disturb(new Disturbance(
                 LinkVerb.CUT_FROM_SESSION.id(),
-                done -> Optional.of(done.callsInVain() + " calls for it were in vain")));
+                done -> Optional.of(Texts.of("{0} calls for it were in vain", done.callsInVain()))));
         gate.keepOff(session);
-        return proof(LinkVerb.CUT_FROM_SESSION.id(), hangUpAll() + " connections ended");
+        return proof(LinkVerb.CUT_FROM_SESSION.id(), Texts.of("{0} connections ended", hangUpAll()));
     }
 
     /** How often somebody has called in vain to go on with the session that is kept off now. */
@@ -107,19 +108,20 @@ public final class ClientLink implements AutoCloseable {
     public Proof hold() {
         disturb(new Disturbance(
                 "held",
-                done -> Optional.of(done.heldFrames() + " frames were held").filter(words -> done.heldFrames() > 0)));
+                done -> Optional.of(Texts.of("{0} frames were held", done.heldFrames()))
+                        .filter(words -> done.heldFrames() > 0)));
         gate.hold();
-        return proof(LinkVerb.HELD.id(), open() + " connections of clients are held from now on");
+        return proof(LinkVerb.HELD.id(), Texts.of("{0} connections of clients are held from now on", open()));
     }
 
     /** Passes each frame so much later, in both directions. */
     public Proof delay(Duration by) {
         disturb(new Disturbance(
                 "delayed",
-                done -> Optional.of(done.delayedFrames() + " frames were delayed by " + by.toMillis() + " ms")
+                done -> Optional.of(Texts.of("{0} frames were delayed by {1} ms", done.delayedFrames(), by.toMillis()))
                         .filter(words -> done.delayedFrames() > 0)));
         gate.delay(by);
-        return proof(LinkVerb.DELAYED.id(), open() + " connections of clients are delayed from now on");
+        return proof(LinkVerb.DELAYED.id(), Texts.of("{0} connections of clients are delayed from now on", open()));
     }
 
     /**
@@ -130,9 +132,10 @@ public final class ClientLink implements AutoCloseable {
     public Proof loseNextReply(RequestKind kind, String below) {
         requireAskable(kind, below);
         disturb(new Disturbance(
-                "lost", done -> done.losses().stream().findFirst().map(words -> words + "; nobody was told")));
+                "lost",
+                done -> done.losses().stream().findFirst().map(words -> Texts.of("{0}; nobody was told", words))));
         gate.want(kind, below, Gate.Fate.LOST);
-        return proof(LinkVerb.INTERCEPTED.id(), "the reply to the next " + about(kind, below) + " will be lost");
+        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be lost", about(kind, below)));
     }
 
     /**
@@ -144,7 +147,7 @@ public final class ClientLink implements AutoCloseable {
         requireAskable(kind, below);
         disturb(new Disturbance("lost", done -> done.losses().stream().findFirst()));
         gate.want(kind, below, Gate.Fate.NEVER_ARRIVES);
-        return proof(LinkVerb.INTERCEPTED.id(), "the next " + about(kind, below) + " will be lost");
+        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", about(kind, below)));
     }
 
     /**
@@ -156,9 +159,10 @@ public final class ClientLink implements AutoCloseable {
      */
     public Proof holdNextReply(RequestKind kind, String below) {
         requireAskable(kind, below);
-        disturb(new Disturbance("held", done -> done.heldReply().map(words -> words + "; the answer was held")));
+        disturb(new Disturbance(
+                "held", done -> done.heldReply().map(words -> Texts.of("{0}; the answer was held", words))));
         gate.want(kind, below, Gate.Fate.HELD);
-        return proof(LinkVerb.INTERCEPTED.id(), "the reply to the next " + about(kind, below) + " will be held");
+        return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be held", about(kind, below)));
     }
 
     /**
@@ -174,18 +178,18 @@ public final class ClientLink implements AutoCloseable {
 
     private void requireZooKeeper(String what) {
         if (node.kind() != NodeId.Kind.ZK) {
-            throw new IllegalArgumentException(what + node + " cannot be picked out");
+            throw new IllegalArgumentException(Texts.of("{0}{1} cannot be picked out", what, node));
         }
     }
 
     private void requireAskable(RequestKind kind, String below) {
         if (kind.isZooKeepers() != (node.kind() == NodeId.Kind.ZK) || !kind.isZooKeepers() && !below.isEmpty()) {
-            throw new IllegalArgumentException("nobody asks " + node + " for " + about(kind, below));
+            throw new IllegalArgumentException(Texts.of("nobody asks {0} for {1}", node, about(kind, below)));
         }
     }
 
     private static String about(RequestKind kind, String below) {
-        return below.isEmpty() ? kind.words() : kind.words() + " of " + below;
+        return below.isEmpty() ? kind.words() : Texts.of("{0} of {1}", kind.words(), below);
     }
 
     /** Whether the reply that {@link #holdNextReply} waits for has come, and is held now. */
@@ -230,20 +234,21 @@ public final class ClientLink implements AutoCloseable {
      */
     public synchronized Proof pass() {
         Disturbance was = disturbance.orElseThrow(
-                () -> new ClusterException("The link to " + node + " passes everything already."));
+                () -> new ClusterException(Texts.of("The link to {0} passes everything already.", node)));
         Optional<String> bite = was.bite().apply(gate);
         gate.open();
         disturbance = Optional.empty();
         return proof(
                 LinkVerb.RESTORED.id(),
-                bite.orElseThrow(() -> new ClusterException("Nothing was " + was.words() + " on the way to " + node
-                        + ": no client asked it for that meanwhile.")));
+                bite.orElseThrow(() -> new ClusterException(Texts.of(
+                        "Nothing was {0} on the way to {1}: no client asked it for that meanwhile.",
+                        was.words(), node))));
     }
 
     private synchronized void disturb(Disturbance next) {
         if (disturbance.isPresent()) {
-            throw new ClusterException(
-                    "The link to " + node + " is " + disturbance.get().words() + " already.");
+            throw new ClusterException(Texts.of(
+                    "The link to {0} is {1} already.", node, disturbance.get().words()));
         }
         disturbance = Optional.of(next);
     }
@@ -259,14 +264,14 @@ public final class ClientLink implements AutoCloseable {
                     new InetSocketAddress(door.getInetAddress(), door.getLocalPort()), (int) PATIENCE.toMillis());
             caller.setSoTimeout((int) PATIENCE.toMillis());
             if (caller.getInputStream().read() >= 0) {
-                throw new ClusterException("The link to " + node + " is cut, and yet somebody answers there.");
+                throw new ClusterException(Texts.of("The link to {0} is cut, and yet somebody answers there.", node));
             }
         } catch (java.net.SocketTimeoutException e) {
-            throw new ClusterException("The link to " + node + " is cut, and yet nobody hangs up.", e);
+            throw new ClusterException(Texts.of("The link to {0} is cut, and yet nobody hangs up.", node), e);
         } catch (IOException e) {
             LOG.debug("refused, as it should be", e);
         }
-        return endpoint() + " hangs up on whoever calls";
+        return Texts.of("{0} hangs up on whoever calls", endpoint());
     }
 
     private synchronized int open() {

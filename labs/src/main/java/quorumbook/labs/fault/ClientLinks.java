@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.text.Texts;
 
 /** A {@link ClientLink} to each server of a cluster. A client that is given these addresses stays on these links. */
 public final class ClientLinks implements AutoCloseable {
@@ -77,7 +78,8 @@ public final class ClientLinks implements AutoCloseable {
     public ClientLink to(NodeId node) {
         ClientLink link = links.get(node);
         if (link == null) {
-            throw new ClusterException("No client calls " + node + "; there are links to " + links.keySet() + ".");
+            throw new ClusterException(
+                    Texts.of("No client calls {0}; there are links to {1}.", node, String.valueOf(links.keySet())));
         }
         return link;
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.text.Texts;
 
 /** What an exercise needs done to its servers, asked before it begins: a gentler fault in its place would teach something false. */
 public final class Demands {
@@ -31,8 +32,9 @@ public final class Demands {
             return Optional.empty();
         }
         String other = runtime.equals("processes") ? "containers" : "processes";
-        String acts = String.join(" and ", missing.stream().map(WORDS::get).toList());
-        return Optional.of("This exercise has to " + acts + ", which the runtime '" + runtime
-                + "' cannot do here. Try --runtime " + other + ".");
+        String acts = Texts.join(" and ", missing.stream().map(WORDS::get).toList());
+        return Optional.of(Texts.of(
+                "This exercise has to {0}, which the runtime '{1}' cannot do here. Try --runtime {2}.",
+                acts, runtime, other));
     }
 }

@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.text.Texts;
 
 /** Something that goes wrong on purpose. It either leaves proof that it did, or throws; so does its healing. */
 public sealed interface Fault
@@ -44,7 +45,7 @@ public sealed interface Fault
     record Crash(NodeId node) implements Fault {
         @Override
         public String words() {
-            return node + " crashed";
+            return Texts.of("{0} crashed", node);
         }
 
         @Override
@@ -67,7 +68,7 @@ public sealed interface Fault
     record CleanStop(NodeId node) implements Fault {
         @Override
         public String words() {
-            return node + " stopped";
+            return Texts.of("{0} stopped", node);
         }
 
         @Override
@@ -90,7 +91,7 @@ public sealed interface Fault
     record Pause(NodeId node) implements Fault {
         @Override
         public String words() {
-            return node + " paused";
+            return Texts.of("{0} paused", node);
         }
 
         @Override
@@ -113,7 +114,7 @@ public sealed interface Fault
     record Isolation(NodeId node) implements Fault {
         @Override
         public String words() {
-            return node + " isolated";
+            return Texts.of("{0} isolated", node);
         }
 
         @Override
@@ -136,7 +137,7 @@ public sealed interface Fault
     record CutLink(NodeId one, NodeId other) implements Fault {
         @Override
         public String words() {
-            return "link " + one + "–" + other + " cut";
+            return Texts.of("link {0}–{1} cut", one, other);
         }
 
         @Override
@@ -159,7 +160,7 @@ public sealed interface Fault
     record SlowLink(NodeId one, NodeId other, Duration by) implements Fault {
         @Override
         public String words() {
-            return "link " + one + "–" + other + " slowed down by " + by.toMillis() + " ms";
+            return Texts.of("link {0}–{1} slowed down by {2} ms", one, other, by.toMillis());
         }
 
         @Override
@@ -182,7 +183,7 @@ public sealed interface Fault
     record Wipe(NodeId node) implements Fault {
         @Override
         public String words() {
-            return node + " wiped";
+            return Texts.of("{0} wiped", node);
         }
 
         @Override
@@ -207,7 +208,7 @@ public sealed interface Fault
     record ClientsCut(ClientLink link) implements OnClientLink {
         @Override
         public String words() {
-            return "clients of " + link.node() + " cut off";
+            return Texts.of("clients of {0} cut off", link.node());
         }
 
         @Override
@@ -224,7 +225,7 @@ public sealed interface Fault
     record SessionCutOff(String client, ClientLink link, long session) implements OnClientLink {
         @Override
         public String words() {
-            return "session of " + client + " cut off";
+            return Texts.of("session of {0} cut off", client);
         }
 
         @Override
@@ -237,7 +238,7 @@ public sealed interface Fault
     record ClientsHeld(ClientLink link) implements OnClientLink {
         @Override
         public String words() {
-            return "clients of " + link.node() + " held up";
+            return Texts.of("clients of {0} held up", link.node());
         }
 
         @Override
@@ -250,7 +251,7 @@ public sealed interface Fault
     record ClientsDelayed(ClientLink link, Duration by) implements OnClientLink {
         @Override
         public String words() {
-            return "clients of " + link.node() + " delayed by " + by.toMillis() + " ms";
+            return Texts.of("clients of {0} delayed by {1} ms", link.node(), by.toMillis());
         }
 
         @Override
@@ -273,7 +274,7 @@ public sealed interface Fault
 
         @Override
         public String words() {
-            return "reply of " + link.node() + " to " + kind.words() + " lost";
+            return Texts.of("reply of {0} to {1} lost", link.node(), kind.words());
         }
 
         @Override
@@ -291,7 +292,7 @@ public sealed interface Fault
     record LostRequest(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         @Override
         public String words() {
-            return "request to " + link.node() + " for " + kind.words() + " lost";
+            return Texts.of("request to {0} for {1} lost", link.node(), kind.words());
         }
 
         @Override
@@ -308,7 +309,7 @@ public sealed interface Fault
     record ReplyHeld(ClientLink link, RequestKind kind, String below) implements OnClientLink {
         @Override
         public String words() {
-            return "reply of " + link.node() + " to " + kind.words() + " held";
+            return Texts.of("reply of {0} to {1} held", link.node(), kind.words());
         }
 
         @Override
@@ -349,7 +350,7 @@ public sealed interface Fault
 
         @Override
         public String words() {
-            return "session of " + client + " expired";
+            return Texts.of("session of {0} expired", client);
         }
 
         @Override

@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Recorder;
+import quorumbook.labs.text.Texts;
 
 /** Runs something while a fault lasts. */
 public final class Faults {
@@ -50,7 +51,7 @@ public final class Faults {
         try {
             List<Proof> proofs = fault.inflict(cluster);
             if (proofs.isEmpty()) {
-                throw new ClusterException("Nothing shows that " + fault.words() + ".");
+                throw new ClusterException(Texts.of("Nothing shows that {0}.", fault.words()));
             }
             recorder.note(at -> new Event.Inflicted(at, fault.words(), proofs));
             if (fault instanceof Fault.SessionExpired expired) {

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestHeader;
+import quorumbook.labs.text.Texts;
 
 /**
  * Kafka's protocol: requests (api key, version, correlation id, …) and replies (correlation id, …). Replies that name
@@ -41,7 +42,7 @@ final class KafkaConversation implements Conversation {
         int correlation = buffer.getInt(8);
         gate.asked(apiKey);
         if (gate.claims(apiKey, String::isEmpty)) {
-            if (gate.losesRequest("request " + correlation + " never reached the broker")) {
+            if (gate.losesRequest(Texts.of("request {0} never reached the broker", correlation))) {
                 return Optional.empty();
             }
             losing = OptionalInt.of(correlation);
@@ -65,7 +66,7 @@ final class KafkaConversation implements Conversation {
         RequestHeader header = naming.remove(correlation);
         if (losing.isPresent() && losing.getAsInt() == correlation) {
             losing = OptionalInt.empty();
-            if (gate.loses("the broker answered request " + correlation + " with " + frame.length + " bytes")) {
+            if (gate.loses(Texts.of("the broker answered request {0} with {1} bytes", correlation, frame.length))) {
                 return Optional.empty();
             }
         }

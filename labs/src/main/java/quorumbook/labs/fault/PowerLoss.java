@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.RecoveryPoints;
+import quorumbook.labs.text.Texts;
 
 /**
  * Stages a power loss: the brokers are killed, and partition 0 of each topic loses everything after its recovery point. The
@@ -27,7 +27,8 @@ public record PowerLoss(List<NodeId> brokers, List<String> topics) implements Fa
 
     @Override
     public String words() {
-        return brokers.stream().map(NodeId::toString).collect(Collectors.joining(", ")) + " without power";
+        return Texts.of(
+                "{0} without power", brokers.stream().map(NodeId::toString).collect(Texts.joining(", ")));
     }
 
     @Override

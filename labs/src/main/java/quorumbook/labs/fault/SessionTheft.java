@@ -27,6 +27,7 @@ import quorumbook.labs.cluster.LinkVerb;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.text.Texts;
 
 /**
  * Ends a session from outside: a second connection takes it over and closes it. It speaks the protocol itself, because a ZooKeeper
@@ -46,20 +47,19 @@ final class SessionTheft {
                 .toList();
         List<Endpoint> addresses = servers.stream().map(cluster::client).toList();
         if (!closeOnAny(addresses, session, password)) {
-            throw new ClusterException(
-                    "Session %s could not be ended: the ensemble answered Expired. Had it expired already?"
-                            .formatted(id));
+            throw new ClusterException(Texts.of(
+                    "Session {0} could not be ended: the ensemble answered Expired. Had it expired already?", id));
         }
         // The owner may have taken the session back before it was closed.
         if (!Eventually.holds(TIMEOUT, () -> !closeOnAny(addresses, session, password))) {
-            throw new ClusterException("Session %s was closed, but the ensemble still accepts it.".formatted(id));
+            throw new ClusterException(Texts.of("Session {0} was closed, but the ensemble still accepts it.", id));
         }
         return new Proof(
                 servers.get(0),
                 LinkVerb.SESSION_EXPIRED.id(),
                 Instant.now(),
                 List.of(
-                        "a second client took over " + id + " with its password and closed it",
+                        Texts.of("a second client took over {0} with its password and closed it", id),
                         "a third one was answered Expired"));
     }
 
@@ -71,9 +71,10 @@ final class SessionTheft {
                         () -> close(servers.get(attempts.getAndIncrement() % servers.size()), session, password),
                         any -> true)
                 .last()
-                .orElseThrow(() -> new ClusterException(
-                        "No ZooKeeper server answered within %d s, so no session could be ended. Look at /cluster: is a majority running?"
-                                .formatted(TIMEOUT.toSeconds())));
+                .orElseThrow(() -> new ClusterException(Texts.of(
+                        "No ZooKeeper server answered within {0} s, so no session could be ended. Look at /cluster:"
+                                + " is a majority running?",
+                        TIMEOUT.toSeconds())));
     }
 
     /** Returns whether the session was alive. */

@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Stored;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.text.Texts;
 
 /**
  * The server ends and comes back with the data folder that it once had, as from an old backup or a disk that lied about
@@ -22,7 +23,7 @@ import quorumbook.labs.observe.Zxid;
 public record SetBack(Kept kept) implements Fault {
     @Override
     public String words() {
-        return kept.node() + " set back";
+        return Texts.of("{0} set back", kept.node());
     }
 
     @Override
@@ -45,7 +46,7 @@ public record SetBack(Kept kept) implements Fault {
                 node,
                 "made to forget",
                 Instant.now(),
-                List.of("its last transaction was " + before + ", and is " + now + " now")));
+                List.of(Texts.of("its last transaction was {0}, and is {1} now", before, now))));
         return proofs;
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import quorumbook.labs.text.Texts;
 
 /**
  * ZooKeeper's client protocol: a connect request and its reply without headers, then requests (xid, type, …) and replies
@@ -64,7 +65,7 @@ final class ZooKeeperConversation implements Conversation {
         Predicate<String> isAbout = below -> RequestedPaths.of(frame).anyMatch(path -> path.startsWith(below));
         gate.meanwhile(code, isAbout).ifPresent(act -> meanwhile.put(buffer.getInt(4), act));
         if (gate.claims(code, isAbout)) {
-            if (gate.losesRequest("request " + buffer.getInt(4) + " never reached the server")) {
+            if (gate.losesRequest(Texts.of("request {0} never reached the server", buffer.getInt(4)))) {
                 doMeanwhile(buffer.getInt(4));
                 return Optional.empty();
             }
@@ -97,8 +98,9 @@ final class ZooKeeperConversation implements Conversation {
             gate.refused();
             return Optional.of(frame);
         }
-        boolean lost = gate.loses("the server answered request " + buffer.getInt(4) + " with zxid 0x"
-                + Long.toHexString(buffer.getLong(8)) + " and error " + buffer.getInt(16));
+        boolean lost = gate.loses(Texts.of(
+                "the server answered request {0} with zxid 0x{1} and error {2}",
+                buffer.getInt(4), Long.toHexString(buffer.getLong(8)), buffer.getInt(16)));
         return lost ? Optional.empty() : Optional.of(frame);
     }
 

@@ -1,6 +1,7 @@
 package quorumbook.labs.history;
 
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /** Why nothing at all can be told from a history. */
 final class Doubts {
@@ -9,13 +10,15 @@ final class Doubts {
     static Optional<String> of(History history) {
         Optional<Event.Unproved> unproved = history.last(Event.Unproved.class);
         if (unproved.isPresent()) {
-            return Optional.of("nothing proves this fault: " + unproved.get().fault() + " ("
-                    + unproved.get().why() + ")");
+            return Optional.of(Texts.of(
+                    "nothing proves this fault: {0} ({1})",
+                    unproved.get().fault(), unproved.get().why()));
         }
         Optional<Event.Unread> unread = history.last(Event.Unread.class);
         if (unread.isPresent()) {
-            return Optional.of("the history has an event of a kind that is not known here: '"
-                    + unread.get().kind() + "'");
+            return Optional.of(Texts.of(
+                    "the history has an event of a kind that is not known here: '{0}'",
+                    unread.get().kind()));
         }
         return Operations.of(history).contradiction();
     }

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 
 /**
  * The values of one attempt, drawn from its seed: the same seed draws the same values. The lesson shows them as {@code
@@ -24,7 +25,8 @@ public record Given(long seed, Map<String, String> values) {
     public String value(String name) {
         String value = values.get(name);
         if (value == null) {
-            throw new IllegalArgumentException("nothing is given as '" + name + "'; given are " + values.keySet());
+            throw new IllegalArgumentException(
+                    Texts.of("nothing is given as '{0}'; given are {1}", name, String.valueOf(values.keySet())));
         }
         return value;
     }

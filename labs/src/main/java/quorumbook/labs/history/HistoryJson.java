@@ -127,6 +127,7 @@ final class HistoryJson {
         ObjectNode node = MAPPER.createObjectNode();
         node.put(KIND, word);
         node.setAll((ObjectNode) MAPPER.valueToTree(event));
+        StoredTemplates.addTo(node);
         return node.toString();
     }
 
@@ -142,6 +143,7 @@ final class HistoryJson {
                 return unread(moment(node).orElse(last), kind, line, "events of kind '" + kind + "' are not known");
             }
             node.remove(KIND);
+            StoredTemplates.restore(node);
             return event(node, type, kind, line, moment(node).orElse(last));
         } catch (JacksonException e) {
             return unread(last, "", line, "this is no JSON");

@@ -1,6 +1,7 @@
 package quorumbook.labs.history;
 
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /**
  * What must hold of a history, whatever happened. Each says how much must have happened at least, and cannot tell without
@@ -20,7 +21,7 @@ public interface Invariant {
         try {
             return look(history);
         } catch (RuntimeException e) {
-            return new Judgement.CannotTell("the judge stumbled, which is a bug of ours: " + e);
+            return new Judgement.CannotTell(Texts.of("the judge stumbled, which is a bug of ours: {0}", e));
         }
     }
 }

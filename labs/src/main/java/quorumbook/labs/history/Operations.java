@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import quorumbook.labs.text.Texts;
 
 /**
  * The operations of a history, in the order in which they began.
@@ -34,13 +35,14 @@ public record Operations(List<Operation> all, Optional<String> contradiction) {
                         index,
                         events.size());
                 if (open.putIfAbsent(begun.operation(), operation) != null) {
-                    contradiction = Optional.of("operation " + begun.operation() + " began twice");
+                    contradiction = Optional.of(Texts.of("operation {0} began twice", begun.operation()));
                 }
             } else if (event instanceof Event.Ended end) {
                 Operation operation = open.get(end.operation());
                 if (operation == null || operation.ended() < events.size()) {
-                    contradiction = Optional.of("operation " + end.operation()
-                            + (operation == null ? " ended and never began" : " ended twice"));
+                    contradiction = Optional.of(Texts.of(
+                            operation == null ? "operation {0} ended and never began" : "operation {0} ended twice",
+                            end.operation()));
                 } else {
                     open.put(end.operation(), ended(operation, end.outcome(), index));
                 }

@@ -40,7 +40,10 @@ public record Actions(List<Event.Done> all) {
 
     /** For messages: {@code zk1 started}. */
     public List<String> descriptions() {
-        return all.stream().map(done -> node(done) + " " + done.proof().verb()).toList();
+        return all.stream()
+                .map(done -> Message.of(
+                        "{0} {1}", node(done), Message.of(done.proof().verb())))
+                .toList();
     }
 
     public static Verb verb(Event.Done done) {

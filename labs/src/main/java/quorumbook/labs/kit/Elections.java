@@ -7,7 +7,6 @@ import static quorumbook.labs.kit.Verdicts.unknownThen;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
@@ -15,6 +14,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.probe.EnsembleProbe;
+import quorumbook.labs.text.Texts;
 
 /** The votes and leaders that {@link EnsembleProbe} recorded. */
 public record Elections(Evidence evidence) {
@@ -45,7 +45,7 @@ public record Elections(Evidence evidence) {
                 ? "nobody has led yet"
                 : leaders().stream()
                         .map(led -> Message.of("{0} led in epoch {1}", led.server(), led.epoch()))
-                        .collect(Collectors.joining(", then "));
+                        .collect(Texts.joining(", then "));
     }
 
     /** The servers at the check; empty if they had not settled. */

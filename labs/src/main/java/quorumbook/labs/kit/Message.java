@@ -1,6 +1,6 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.history.Sentence;
+import quorumbook.labs.text.Texts;
 
 /** Fills a message template. The template is one whole text, so that it can serve as the key of a translation. */
 public final class Message {
@@ -11,7 +11,7 @@ public final class Message {
      * apostrophes and the digits of numbers as they are.
      */
     public static String of(String template, Object... arguments) {
-        return Sentence.of(template, arguments).toString();
+        return Texts.of(template, arguments);
     }
 
     /** A zxid or a session id, as ZooKeeper's tools print it. */

@@ -19,7 +19,7 @@ final class Phases {
 
     static final Judge CHARGED_FAILURE = evidence -> {
         Event.Phase last = evidence.last(Event.Phase.class);
-        return whyItEnded(evidence.since(last), last.name());
+        return whyItEnded(evidence.since(last), Message.of(last.name()));
     };
 
     private static final int MAX_ARGUMENT = 110;
@@ -93,7 +93,9 @@ final class Phases {
                     .actual("{0}", shortened(violation.actual()));
         }
         if (last instanceof Event.Awaited wait) {
-            return phase.expected("when {0}, {1} in {2} is {3}", name, wait.subject(), wait.worker(), wait.expected())
+            return phase.expected(
+                            "when {0}, {1} in {2} is {3}",
+                            name, Message.of(wait.subject()), wait.worker(), wait.expected())
                     .at(wait)
                     .actual("{0}", wait.actual());
         }

@@ -78,7 +78,7 @@ public final class Replication {
         }
         for (CompletableFuture<Outcome> outcome : outcomes) {
             if (!(outcome.join() instanceof Outcome.Ok)) {
-                throw new Trouble("The lab could not write to topic " + topic + ": " + outcome.join() + ".");
+                throw new Trouble(Message.of("The lab could not write to topic {0}: {1}.", topic, outcome.join()));
             }
         }
     }
@@ -125,8 +125,8 @@ public final class Replication {
     public static void requireAllRunning(Bench bench) {
         List<String> down = nodesDown(bench);
         if (!down.isEmpty()) {
-            throw new ClusterException(
-                    "every node must run when the check begins; /resume or /start " + String.join(" ", down));
+            throw new ClusterException(Message.of(
+                    "every node must run when the check begins; /resume or /start {0}", String.join(" ", down)));
         }
     }
 }

@@ -21,9 +21,8 @@ public final class Search {
 
     private Search(String phase, List<Scenario> scenarios, int budget, int parallelism, boolean startsEarly) {
         if (scenarios.isEmpty() || budget < 1 || parallelism < 1) {
-            throw new IllegalArgumentException(
-                    "The search \"%s\" needs a scenario, and a budget and a parallelism of at least 1."
-                            .formatted(phase));
+            throw new IllegalArgumentException(Message.of(
+                    "The search \"{0}\" needs a scenario, and a budget and a parallelism of at least 1.", phase));
         }
         this.phase = phase;
         this.scenarios = scenarios;

@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.text.Texts;
 
 /** Compares what a {@link Worker} does with what is expected, records that, and ends the trial if they differ. */
 final class WorkerExpectations {
@@ -102,7 +103,7 @@ final class WorkerExpectations {
         awaitEqual(
                 Message.of("the last report(\"{0}\", …)", what),
                 expected,
-                () -> worker.lastReport(what).orElse("no such report"),
+                () -> worker.lastReport(what).orElse(Texts.of("no such report")),
                 timeout);
     }
 

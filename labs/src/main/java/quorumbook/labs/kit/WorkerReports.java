@@ -62,7 +62,8 @@ final class WorkerReports {
             boolean released = halt.standStill();
             held = false;
             if (!released) {
-                throw new ClusterException(report.client() + " was held for too long. Is the machine busy?");
+                throw new ClusterException(
+                        Message.of("{0} was held for too long. Is the machine busy?", report.client()));
             }
         }
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.text.Texts;
 
 /** Two observations apart, said in sentences. */
 final class Changes {
@@ -19,13 +20,13 @@ final class Changes {
 
     private static Optional<String> change(ServerSight then, ServerSight now) {
         if (then.condition() != now.condition() && now.condition() == Condition.DIED) {
-            return Optional.of(now.node() + " died");
+            return Optional.of(Texts.of("{0} died", now.node()));
         }
         // What somebody did to a server they know; only what follows from it by itself is worth a line.
         boolean running = now.condition() == Condition.RUNNING || now.condition() == Condition.ISOLATED;
         return then.role() == now.role() || !running
                 ? Optional.empty()
-                : Optional.of(now.node() + " " + role(now.role()));
+                : Optional.of(Texts.of("{0} {1}", now.node(), role(now.role())));
     }
 
     private static String role(Role now) {

@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.text.Texts;
 
 /**
  * Asks ZooKeeper servers a four-letter word over bare sockets: all of them at once, without a session, and never longer
@@ -75,8 +76,9 @@ public final class FourLetterWords {
      */
     public static String ask(String word, NodeId server, Endpoint endpoint, Duration patience) {
         return Optional.ofNullable(ask(word, Map.of(server, endpoint), patience).get(server))
-                .orElseThrow(() -> new ClusterException(server + " did not answer " + word + " within "
-                        + patience.toSeconds() + " s. Look at /cluster: does it run?"));
+                .orElseThrow(() -> new ClusterException(Texts.of(
+                        "{0} did not answer {1} within {2} s. Look at /cluster: does it run?",
+                        server, word, patience.toSeconds())));
     }
 
     private static void dial(Selector selector, Call call, Endpoint endpoint) {

@@ -26,6 +26,7 @@ import org.apache.zookeeper.txn.DeleteTxn;
 import org.apache.zookeeper.txn.SetACLTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
 import org.jspecify.annotations.Nullable;
+import quorumbook.labs.text.Texts;
 
 /**
  * The znodes of a ZooKeeper server, rebuilt from its snapshot and transaction logs. Reading them with a client would open a
@@ -63,7 +64,7 @@ public record StoredTree(Zxid zxid, SortedMap<String, Entry> znodes) {
         }
 
         static String ttl(long millis) {
-            return "TTL " + millis + " ms";
+            return Texts.of("TTL {0} ms", millis);
         }
 
         Entry withData(byte @Nullable [] data, int newVersion) {

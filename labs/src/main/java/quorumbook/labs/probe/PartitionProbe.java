@@ -21,6 +21,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.BrokerMetadata;
+import quorumbook.labs.text.Texts;
 
 /**
  * Reads partition 0 of a topic: its leader, leader epoch and ISR, and the offsets of each replica. It asks only running brokers, so
@@ -58,7 +59,9 @@ public record PartitionProbe(Bench bench, String topic) {
 
     /** Waits until the ISR consists of the replicas on running brokers, and all of them end at that offset. */
     public Event.PartitionSeen awaitLogEnd(long offset) throws InterruptedException {
-        return await("reach offset " + offset, seen -> hasRunningIsr(seen) && endsAt(seen, OptionalLong.of(offset)));
+        return await(
+                Texts.of("reach offset {0}", offset),
+                seen -> hasRunningIsr(seen) && endsAt(seen, OptionalLong.of(offset)));
     }
 
     /** Waits until all replicas are in sync and end at the high watermark, so that a consumer can read the whole log. */
@@ -104,8 +107,9 @@ public record PartitionProbe(Bench bench, String topic) {
         Eventually.Sight<Optional<Event.PartitionSeen>> sight =
                 Eventually.look(TIMEOUT, INTERVAL, this::read, condition);
         if (!sight.satisfied()) {
-            throw new Trouble("Topic %s did not %s within %d s. /cluster shows its replicas."
-                    .formatted(topic, goal, TIMEOUT.toSeconds()));
+            throw new Trouble(Texts.of(
+                    "Topic {0} did not {1} within {2} s. /cluster shows its replicas.",
+                    topic, goal, TIMEOUT.toSeconds()));
         }
         return sight.value();
     }
@@ -118,7 +122,7 @@ public record PartitionProbe(Bench bench, String topic) {
             views.add(BrokerMetadata.of(broker, REQUEST_TIMEOUT).only(new TopicPartition(topic, 0)));
         }
         if (views.size() != 1) {
-            throw new IOException("The brokers do not agree on topic " + topic + " yet.");
+            throw new IOException(Texts.of("The brokers do not agree on topic {0} yet.", topic));
         }
         BrokerMetadata view = views.iterator().next();
         return view.withOffsets(brokers, REQUEST_TIMEOUT).stream().findFirst().map(sight -> {

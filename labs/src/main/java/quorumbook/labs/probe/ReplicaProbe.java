@@ -17,6 +17,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.BrokerMetadata;
+import quorumbook.labs.text.Texts;
 
 /** Reads where the replicas of topics are, which of them are in sync, and which brokers run. */
 public record ReplicaProbe(Bench bench) {
@@ -77,8 +78,9 @@ public record ReplicaProbe(Bench bench) {
                     found -> !found.isEmpty()
                             && found.stream().allMatch(each -> each.leader().isPresent() && condition.test(each)));
             if (!sight.satisfied()) {
-                throw new ClusterException("Topic %s did not %s within %d s. /cluster shows which brokers run."
-                        .formatted(topic, goal, timeout.toSeconds()));
+                throw new ClusterException(Texts.of(
+                        "Topic {0} did not {1} within {2} s. /cluster shows which brokers run.",
+                        topic, goal, timeout.toSeconds()));
             }
             all.addAll(sight.value());
         }

@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Watches;
+import quorumbook.labs.text.Texts;
 
 /** Reads sessions and watches by four-letter words. */
 public final class SessionProbe {
@@ -46,7 +47,7 @@ public final class SessionProbe {
                 .results()
                 .map(found -> Long.parseLong(found.group(1)))
                 .findFirst()
-                .orElseThrow(() -> new ClusterException("The server's answer to mntr lacks " + name + "."));
+                .orElseThrow(() -> new ClusterException(Texts.of("The server's answer to mntr lacks {0}.", name)));
     }
 
     private static String ask(Cluster cluster, String word) {

@@ -39,13 +39,13 @@ final class Steps {
                             report.what(),
                             report.value()));
         } else if (event instanceof Event.Called call) {
-            add(Kind.PROGRAM, call.worker(), Sentence.of(template(call.end()), call.method(), call.value()));
+            add(Kind.PROGRAM, call.worker(), Sentence.of(template(call), call.method(), call.value()));
         }
     }
 
-    private static String template(Event.CallEnd end) {
-        return switch (end) {
-            case RETURNED -> "{0} returned {1}";
+    private static String template(Event.Called call) {
+        return switch (call.end()) {
+            case RETURNED -> call.value().isEmpty() ? "{0} returned" : "{0} returned {1}";
             case THREW -> "{0} threw {1}";
             case EXITED -> "the JVM {1}";
             case TIMED_OUT -> "{0} did not return";

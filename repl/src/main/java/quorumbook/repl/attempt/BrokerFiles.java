@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.text.Texts;
 
 /**
  * Lets {@code kafka-dump-log} read a broker's files as {@code kafka1/TOPIC-0/FILE}. A broker's data folder may be inside a
@@ -38,9 +39,9 @@ final class BrokerFiles {
                 .id();
         String file = name.group(2) + "/" + (name.group(3) == null ? FIRST_SEGMENT : name.group(3));
         byte[] bytes = cluster.dataFile(broker, file)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "%s has no file %s. kafka-topics --describe shows which brokers have the partition."
-                                .formatted(broker, file)));
+                .orElseThrow(() -> new IllegalArgumentException(Texts.of(
+                        "{0} has no file {1}. kafka-topics --describe shows which brokers have the partition.",
+                        broker, file)));
         try {
             return AtomicFiles.write(
                     Files.createDirectories(folder).resolve(broker.toString()).resolve(file), bytes);

@@ -14,6 +14,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Screen;
 
 /** Makes the cluster of an attempt ready in the background, while the learner reads. */
@@ -21,7 +22,7 @@ final class ClusterPreparation {
     private static final Duration BETWEEN_PHASES = Duration.ofMillis(100);
 
     private final CompletableFuture<Attempt> attempt = new CompletableFuture<>();
-    private volatile String phase = "starting";
+    private volatile String phase = Texts.of("starting");
     private volatile Optional<Runnable> skip = Optional.empty();
     private volatile boolean abandoned;
     private Optional<Future<?>> preparation = Optional.empty();
@@ -90,7 +91,7 @@ final class ClusterPreparation {
                 try {
                     return attempt.get(BETWEEN_PHASES.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
-                    screen.busy(skip.isPresent() && screen.isAttended() ? phase + "; Ctrl-C skips" : phase);
+                    screen.busy(skip.isPresent() && screen.isAttended() ? Texts.of("{0}; Ctrl-C skips", phase) : phase);
                 }
             }
         } catch (InterruptedException e) {
@@ -123,6 +124,6 @@ final class ClusterPreparation {
     private static String sentence(Throwable failure) {
         String why =
                 failure instanceof ClusterException ? String.valueOf(failure.getMessage()) : String.valueOf(failure);
-        return why + " /retry tries again.";
+        return Texts.of("{0} /retry tries again.", why);
     }
 }

@@ -25,6 +25,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.CheckResults;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.SubmissionText;
@@ -98,8 +99,10 @@ final class CheckCli implements Callable<Integer> {
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());
             examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, limit + "\n"));
-            screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
-            screen.show(Verdicts.result(examined.report()));
+            try (Translator.Scope ignored = book.translator().selectForThread()) {
+                screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
+                screen.show(Verdicts.result(examined.report()));
+            }
             screen.stream(
                     Screen.Stream.ERR, GraderLevel.warning(book, id, submission).plainText());
             screen.show(Page.of(Span.faint("seed " + drawn)));

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.format.Format;
@@ -24,9 +26,11 @@ import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.VerdictTable;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.i18n.Translator;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
 record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen formats, Rubric rubric, GradeClass group) {
@@ -45,7 +49,9 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         ClassInfo info = new ClassInfo(
                 Exercises.ids(Exercises.all(book)), Assigned.among(results, named), grades.names(), remarks);
         List<Path> files = new ArrayList<>();
-        files.add(pages(scored, info));
+        try (Translator.Scope ignored = book.translator().selectForThread()) {
+            files.add(pages(scored, info));
+        }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
         for (Format format : formats.results()) {
             // A file for each attempt would fill the screen.
@@ -104,12 +110,21 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         }
         try {
             return store.receipt(result.attempt())
-                    .map(receipt -> new Stored(receipt.history().flatMap(GradeOutputs::history), receipt.submission()))
+                    .map(receipt ->
+                            stored(result, receipt.history().flatMap(GradeOutputs::history), receipt.submission()))
                     .orElse(Stored.NOTHING);
         } catch (IOException e) {
             // The verdict can be shown without the receipt.
             return Stored.NOTHING;
         }
+    }
+
+    private Stored stored(AttemptResult result, Optional<History> history, Optional<String> submission) {
+        return new Stored(
+                history,
+                submission,
+                history.map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
+                        .orElse(Map.of()));
     }
 
     private static Optional<History> history(Path file) {

@@ -13,6 +13,7 @@ public interface Prompt {
     /**
      * @param course the folder of a course of one's own
      * @param playground the cluster to begin on instead of a lesson
+     * @param language the value of {@code --lang}
      */
-    record Start(Optional<Path> course, Optional<ClusterSpec> playground) {}
+    record Start(Optional<Path> course, Optional<ClusterSpec> playground, Optional<String> language) {}
 }

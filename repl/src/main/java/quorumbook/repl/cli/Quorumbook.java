@@ -18,6 +18,8 @@ import quorumbook.repl.course.CourseException;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.grading.store.StoreException;
+import quorumbook.repl.i18n.LanguageSetting;
+import quorumbook.repl.i18n.TranslationException;
 import quorumbook.repl.page.Screen;
 
 /** The command line: without a sub-command it opens the prompt. */
@@ -36,6 +38,7 @@ import quorumbook.repl.page.Screen;
             ExportCli.class,
             ProveCli.class,
             NewCli.class,
+            TranslateCli.class,
             DoctorCli.class,
             IdeCli.class,
             LabCli.class,
@@ -70,6 +73,17 @@ public final class Quorumbook implements Callable<Integer> {
             description = "Use the course in this folder instead of the built-in one. Its Java runs with your rights.")
     private Optional<Path> course = Optional.empty();
 
+    @Option(
+            names = "--lang",
+            paramLabel = "LANGUAGE",
+            scope = CommandLine.ScopeType.INHERIT,
+            description = "The language of what learners read: en or zh. Default: QUORUMBOOK_LANG.")
+    private Optional<String> language = Optional.empty();
+
+    static Optional<String> language(CommandLine.Model.CommandSpec spec) {
+        return ((Quorumbook) spec.root().userObject()).language;
+    }
+
     /** The folder that {@code --course} names, before or after the sub-command. */
     static Optional<Path> course(CommandLine.Model.CommandSpec spec) {
         return ((Quorumbook) spec.root().userObject()).course;
@@ -81,7 +95,10 @@ public final class Quorumbook implements Callable<Integer> {
 
     /** The course that the command line asks for. */
     static Book book(CommandLine.Model.CommandSpec spec) {
-        return Book.of(Places.ofThisUser(), course(spec));
+        Book book = Book.of(Places.ofThisUser(), course(spec));
+        return LanguageSetting.requested(language(spec), System.getenv())
+                .map(book::withLanguage)
+                .orElse(book);
     }
 
     private Quorumbook(Prompt prompt) {
@@ -104,7 +121,7 @@ public final class Quorumbook implements Callable<Integer> {
         });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println(sentence(failure));
-            return failure instanceof CourseException ? USAGE : TROUBLE;
+            return failure instanceof CourseException || failure instanceof TranslationException ? USAGE : TROUBLE;
         });
         // For a failure that neither handler gets; picocli's own code for it is 1.
         line.setExitCodeExceptionMapper(failure -> TROUBLE);
@@ -124,6 +141,7 @@ public final class Quorumbook implements Callable<Integer> {
                         || failure instanceof StoreException
                         || failure instanceof ProofException
                         || failure instanceof CourseException
+                        || failure instanceof TranslationException
                 ? String.valueOf(failure.getMessage())
                 : "That went wrong on our side: " + failure + ". Please report it.";
     }
@@ -131,6 +149,6 @@ public final class Quorumbook implements Callable<Integer> {
     @Override
     public Integer call() {
         classPath.apply(ownSpec);
-        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty()));
+        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty(), language));
     }
 }

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonException;
 import quorumbook.lessons.LessonId;
@@ -17,12 +19,15 @@ import quorumbook.lessons.LessonReader;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
+import quorumbook.repl.i18n.Languages;
+import quorumbook.repl.i18n.Translator;
 
 /** The lessons in their order, each joined by its id with its lab, its starter file and its answers. */
 public final class Book {
     private final Path home;
     private final Optional<CourseFolder> course;
     private final Syllabus syllabus;
+    private final Translator translator;
 
     /** Grading a class opens the same lesson hundreds of times. */
     private final Map<LessonId, Read> lessons = new ConcurrentHashMap<>();
@@ -30,6 +35,11 @@ public final class Book {
     private record Read(Lesson lesson, Instant written) {}
 
     private Book(Path home, Optional<CourseFolder> course) {
+        this(home, course, Translator.ENGLISH);
+    }
+
+    private Book(Path home, Optional<CourseFolder> course, Translator translator) {
+        this.translator = translator;
         this.home = home;
         this.course = course;
         this.syllabus = course.isPresent() ? course.get().syllabus() : Syllabus.in(home.resolve("lessons"));
@@ -54,6 +64,20 @@ public final class Book {
                                 folder.get(),
                                 places.home().resolve("lessons"),
                                 places.state().resolve("courses"))));
+    }
+
+    public Languages languages() {
+        Path builtIn = home.resolve("lessons");
+        return new Languages(course.isPresent() ? List.of(builtIn, course.get().root()) : List.of(builtIn));
+    }
+
+    /** The same book, for a sub-command that shows results to learners in that language. */
+    public Book withLanguage(String language) {
+        return new Book(home, course, languages().load(language));
+    }
+
+    public Translator translator() {
+        return translator;
     }
 
     public Optional<CourseFolder> course() {
@@ -86,7 +110,7 @@ public final class Book {
     }
 
     public String title(LessonId id) {
-        return lesson(id).title();
+        return Texts.of(lesson(id).title());
     }
 
     /** The lesson's exercise, if it has one. */
@@ -117,7 +141,7 @@ public final class Book {
     /** What {@code /edit} shows before the learner has written anything. */
     public Optional<String> starter(LessonId id) {
         String file = id + ".starter.jsh";
-        return read(folderWith(file).resolve(file));
+        return read(folderWith(file).resolve(file)).map(Translator.current()::comments);
     }
 
     private static Optional<String> read(Path file) {

@@ -24,6 +24,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Compilers;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Page;
@@ -221,7 +222,8 @@ public final class Program implements AutoCloseable {
             return true;
         } catch (RuntimeException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                told.add("Could not clean up everything that an earlier run left behind: " + e.getMessage());
+                told.add(
+                        Texts.of("Could not clean up everything that an earlier run left behind: {0}", e.getMessage()));
             }
             return false;
         }
@@ -255,7 +257,7 @@ public final class Program implements AutoCloseable {
         try {
             Folders.delete(folder);
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot remove " + folder, e);
+            throw new UncheckedIOException(Texts.of("Cannot remove {0}", folder), e);
         }
     }
 }

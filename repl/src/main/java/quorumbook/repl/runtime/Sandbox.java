@@ -13,6 +13,7 @@ import quorumbook.labs.cell.Limit;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.engine.Failure;
 import quorumbook.repl.engine.Output;
@@ -55,7 +56,7 @@ public final class Sandbox {
             try {
                 attempt.bench().lend(ground.share(theirs.folder()));
             } catch (ClusterException e) {
-                ground.failed("could have no folder for what it writes. " + e.getMessage());
+                ground.failed(Texts.of("could have no folder for what it writes. {0}", e.getMessage()));
             }
         }
     }

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.page.Page;
@@ -23,7 +24,7 @@ record CourseOrderNotes(Syllabus syllabus, Standing standing) {
                 .collect(Collectors.joining(", "));
         return missed.isEmpty()
                 ? Page.empty()
-                : note("Earlier lessons that you have not opened yet: " + missed + ". /goto NAME opens one.");
+                : note(Texts.of("Earlier lessons that you have not opened yet: {0}. /goto NAME opens one.", missed));
     }
 
     Page onEntering(LessonId id) {

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.look.Columns;
 
 /** Full-text search over what the lessons show. It leaves out hints, which would give solutions away. */
 public final class LessonSearch {
@@ -52,7 +54,10 @@ public final class LessonSearch {
 
     private static List<Hit> hits(Book book, List<String> terms) {
         return book.syllabus().lessons().stream()
-                .flatMap(id -> hit(book.lesson(id), terms).stream())
+                .map(book::lesson)
+                // A learner may know only the English term.
+                .flatMap(
+                        lesson -> hit(Translator.current().lesson(lesson), terms).or(() -> hit(lesson, terms)).stream())
                 .sorted(Comparator.comparingInt(Hit::score).reversed())
                 .toList();
     }
@@ -101,6 +106,11 @@ public final class LessonSearch {
                 .filter(index -> index >= 0)
                 .min()
                 .orElse(0);
+        if (text.codePoints().anyMatch(Character::isIdeographic)) {
+            // Such text has few spaces, and its characters take two columns.
+            int start = Math.max(0, match - EXCERPT_LEAD / 2);
+            return (start > 0 ? "… " : "") + Columns.cut(text.substring(start), EXCERPT_LENGTH, " …");
+        }
         int from = text.lastIndexOf(' ', match - EXCERPT_LEAD) + 1;
         int to = text.indexOf(' ', from + EXCERPT_LENGTH);
         return (from > 0 ? "… " : "") + (to < 0 ? text.substring(from) : text.substring(from, to) + " …");

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 
 /** The lesson that is open, with the values of this attempt in its text, and how far it has been read. */
@@ -15,9 +17,10 @@ public final class Reading {
     /** One input may be a variation of the example. After two, the learner has moved on. */
     private static final int INPUTS_TO_DECLINE = 2;
 
-    private static final String TASK_HEADING = "## Your turn";
+    private static final String TASK_HEADING = "Your turn";
 
-    private final Lesson lesson;
+    private final Lesson english;
+    private final Map<String, String> given;
     private final List<Step> steps;
     // The live page reads it from a thread of its own.
     private volatile int step;
@@ -25,17 +28,19 @@ public final class Reading {
     private int inputsSinceOffer;
 
     Reading(Lesson lesson, Map<String, String> given, int step) {
-        this.lesson = lesson.filledWith(given);
-        this.steps = Step.of(this.lesson);
+        this.english = lesson;
+        this.given = given;
+        this.steps = Step.of(lesson.filledWith(given));
         this.step = Math.min(step, Math.max(steps.size() - 1, 0));
     }
 
     LessonId id() {
-        return lesson.id();
+        return english.id();
     }
 
+    /** In the current language. A translation has the same steps. */
     Lesson lesson() {
-        return lesson;
+        return Translator.current().lesson(english).filledWith(given);
     }
 
     int step() {
@@ -82,7 +87,7 @@ public final class Reading {
 
     /** The Markdown from "Your turn" up to the checks. Without that heading, the last section before the checks. */
     public String task() {
-        return task(lesson);
+        return task(lesson());
     }
 
     public static String task(Lesson lesson) {
@@ -90,15 +95,16 @@ public final class Reading {
                 .takeWhile(block -> !(block instanceof Block.CheckHints))
                 .map(Reading::markdown)
                 .collect(Collectors.joining());
-        int heading = text.indexOf(TASK_HEADING);
+        int heading = text.indexOf("## " + Translator.current().text(TASK_HEADING));
         return text.substring(heading >= 0 ? heading : text.lastIndexOf("\n## ") + 1);
     }
 
     /** The current step as Markdown, with its title if it is the first. */
     public String text() {
+        Lesson lesson = lesson();
         StringBuilder text = new StringBuilder(step == 0 ? "# " + lesson.title() + "\n\n" : "");
         if (!steps.isEmpty()) {
-            steps.get(step).blocks().forEach(block -> text.append(markdown(block)));
+            Step.of(lesson).get(step).blocks().forEach(block -> text.append(markdown(block)));
         }
         return text.toString();
     }
@@ -111,7 +117,8 @@ public final class Reading {
             return "```" + run.language().word() + "\n" + run.source().strip() + "\n```\n\n";
         }
         if (block instanceof Block.Predict predict) {
-            return predict.question().strip() + "\n\nAnswer with `/predict " + predict.id() + " …`\n\n";
+            String howTo = Texts.of("Answer with `/predict {0} …`", predict.id());
+            return predict.question().strip() + "\n\n" + Translator.current().text(howTo) + "\n\n";
         }
         return "";
     }

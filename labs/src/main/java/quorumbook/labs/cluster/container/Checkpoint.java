@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.KRaftIdentity;
+import quorumbook.labs.text.Texts;
 
 /**
  * What {@code kafka-storage format} leaves in a data folder, made once per image: every further cluster on that image starts
@@ -23,7 +24,7 @@ record Checkpoint(Engine engine, Labels labels, Keepsakes keepsakes) {
     byte[] of(ImageStore.Found image, Progress progress) {
         String name = "checkpoint-" + image.shortId();
         return keepsakes.read(name).orElseGet(() -> {
-            progress.phase("formatting once for " + image.name());
+            progress.phase(Texts.of("formatting once for {0}", image.name()));
             byte[] checkpoint = make(image);
             keepsakes.write(name, checkpoint);
             return checkpoint;
@@ -34,7 +35,7 @@ record Checkpoint(Engine engine, Labels labels, Keepsakes keepsakes) {
         String settings = KRaftIdentity.formatConfiguration(FOLDER);
         return Errand.run(
                         engine,
-                        "formatting with " + image.name(),
+                        Texts.of("formatting with {0}", image.name()),
                         FOLDER + "/" + KRaftIdentity.CHECKPOINT,
                         Map.of(SETTINGS, settings.getBytes(UTF_8)),
                         docker -> docker.createContainerCmd(image.name())
@@ -44,7 +45,7 @@ record Checkpoint(Engine engine, Labels labels, Keepsakes keepsakes) {
                                 .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none")))
                 .file()
                 .orElseThrow(() -> new ClusterException(
-                        "formatting with " + image.name() + " left no " + KRaftIdentity.CHECKPOINT));
+                        Texts.of("formatting with {0} left no {1}", image.name(), KRaftIdentity.CHECKPOINT)));
     }
 
     private static List<String> arguments() {

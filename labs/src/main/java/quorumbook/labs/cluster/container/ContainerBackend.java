@@ -31,6 +31,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 
 /** Runs clusters as containers on the Docker engine of this machine. */
 public final class ContainerBackend implements Backend {
@@ -190,7 +191,7 @@ public final class ContainerBackend implements Backend {
             return new Sweep(Engine.connect(address), labels, run).dead();
         } catch (DockerException e) {
             throw new ClusterException(
-                    "The Docker engine keeps containers of a workbook that died (" + e.getMessage() + ").", e);
+                    Texts.of("The Docker engine keeps containers of a workbook that died ({0}).", e.getMessage()), e);
         }
     }
 

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.text.Texts;
 
 /** What can be read out of a container, whether or not it runs. */
 record Contents(Engine engine, String container, String called) {
@@ -20,7 +21,7 @@ record Contents(Engine engine, String container, String called) {
     /** A file by its absolute path; empty if there is none. */
     Optional<byte[]> file(String path) {
         try {
-            return engine.ask("reading a file of " + called, docker -> {
+            return engine.ask(Texts.of("reading a file of {0}", called), docker -> {
                 try (InputStream archive =
                         docker.copyArchiveFromContainerCmd(container, path).exec()) {
                     return Tar.onlyFile(archive);
@@ -36,7 +37,7 @@ record Contents(Engine engine, String container, String called) {
     /** The last lines of what it wrote to its standard streams. */
     List<String> log(int lines) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        return engine.ask("reading the server log of " + called, docker -> {
+        return engine.ask(Texts.of("reading the server log of {0}", called), docker -> {
             try (ResultCallback.Adapter<Frame> frames = new Collected(bytes)) {
                 docker.logContainerCmd(container)
                         .withStdOut(true)

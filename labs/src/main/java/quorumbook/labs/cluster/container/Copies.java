@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.DataSum;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Kept;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 
 /** The copies of data folders that a cluster keeps: archives in a folder of the run, where a sweep finds them. */
 final class Copies {
@@ -31,7 +32,7 @@ final class Copies {
         try {
             Files.createDirectories(archive.getParent());
             node.keep(archive);
-            return List.of("its data folder holds " + sum(archive));
+            return List.of(Texts.of("its data folder holds {0}", sum(archive)));
         } catch (IOException e) {
             throw unwritable(node.id(), e);
         }
@@ -40,7 +41,8 @@ final class Copies {
     /** Puts back what was copied; what was there meanwhile is read first, as evidence. */
     List<String> setBack(ContainerNode node, Kept kept) {
         if (!kept.copy().startsWith(folder) || !Files.exists(kept.copy())) {
-            throw new ClusterException("What was kept of " + kept.node() + " is not with this cluster any more.");
+            throw new ClusterException(
+                    Texts.of("What was kept of {0} is not with this cluster any more.", kept.node()));
         }
         try {
             DataSum before = sumOf(node);
@@ -77,6 +79,6 @@ final class Copies {
 
     private static ClusterException unwritable(NodeId node, IOException e) {
         return new ClusterException(
-                "The data folder of " + node + " was not copied (" + e.getMessage() + "). Is the disk full?", e);
+                Texts.of("The data folder of {0} was not copied ({1}). Is the disk full?", node, e.getMessage()), e);
     }
 }

@@ -19,6 +19,7 @@ import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,8 +43,9 @@ public final class Engine {
             return new Engine(DockerClientProviderStrategy.getClientForConfig(transport(address)));
         } catch (RuntimeException e) {
             throw new ClusterException(
-                    "Cannot connect to the Docker engine at " + address.uri() + " (" + e.getMessage()
-                            + "). Start it, or use --runtime processes.",
+                    Texts.of(
+                            "Cannot connect to the Docker engine at {0} ({1}). Start it, or use --runtime processes.",
+                            address.uri(), e.getMessage()),
                     e);
         }
     }
@@ -72,11 +74,11 @@ public final class Engine {
             return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             answer.cancel(true);
-            throw gone("has not answered for " + patience.toSeconds() + " s", doing, e);
+            throw gone(Texts.of("has not answered for {0} s", patience.toSeconds()), doing, e);
         } catch (InterruptedException e) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
-            throw new ClusterException("Interrupted while " + doing + ".", e);
+            throw new ClusterException(Texts.of("Interrupted while {0}.", doing), e);
         } catch (ExecutionException e) {
             throw said(Cause.of(e), doing);
         }
@@ -88,13 +90,15 @@ public final class Engine {
                 || cause instanceof ClusterException) {
             return (RuntimeException) cause;
         }
-        return gone("does not answer (" + rootMessage(cause) + ")", doing, cause);
+        return gone(Texts.of("does not answer ({0})", rootMessage(cause)), doing, cause);
     }
 
     private static ClusterException gone(String how, String doing, Throwable cause) {
         return new ClusterException(
-                "The Docker engine " + how + " while " + doing
-                        + ". Start it again, then begin the lab anew; or use --runtime processes.",
+                Texts.of(
+                        "The Docker engine {0} while {1}. Start it again, then begin the lab anew; or use --runtime"
+                                + " processes.",
+                        how, doing),
                 cause);
     }
 

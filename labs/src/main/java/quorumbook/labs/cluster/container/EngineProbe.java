@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 import org.testcontainers.dockerclient.TransportConfig;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 
 /**
  * Asks an engine one question over its bare socket. Whether containers can be used is decided at every start of the program:
@@ -51,7 +52,7 @@ record EngineProbe(EngineAddress address) {
             DaemonThreads.start("engine-probe", reply);
             return reply.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("no answer within " + deadline.toMillis() + " ms", e);
+            throw new IOException(Texts.of("no answer within {0} ms", deadline.toMillis()), e);
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(Cause.of(e).getMessage()), e);
         } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.text.Texts;
 
 /** A container that does one small thing and is removed. */
 public final class Errand {
@@ -65,11 +66,11 @@ public final class Errand {
             Contents contents = new Contents(engine, container, "a helper container");
             List<String> said = contents.log(LINES);
             if (code != 0) {
-                throw new ClusterException(doing + " failed: " + String.join(" ", said));
+                throw new ClusterException(Texts.of("{0} failed: {1}", doing, String.join(" ", said)));
             }
             return new Outcome(said, leaves.isEmpty() ? Optional.empty() : contents.file(leaves));
         } catch (DockerClientException e) {
-            throw new ClusterException(doing + " failed: " + e.getMessage(), e);
+            throw new ClusterException(Texts.of("{0} failed: {1}", doing, e.getMessage()), e);
         } finally {
             ContainerNode.remove(engine, container);
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.JvmShutdown;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.text.Texts;
 
 /** One pull of an image. It may take any time while it makes progress. */
 final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
@@ -47,10 +48,10 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
             // A shutdown hook waits for the cluster that this pull is for.
             if (cancelled || JvmShutdown.hasBegun()) {
                 throw new ClusterException(
-                        "The pull of %s was skipped. quorumbook doctor --pull fetches all images.".formatted(image));
+                        Texts.of("The pull of {0} was skipped. quorumbook doctor --pull fetches all images.", image));
             }
             if (System.nanoTime() - lastChange > stallLimit.toNanos()) {
-                return Optional.of("no progress for %s s".formatted(stallLimit.toSeconds()));
+                return Optional.of(Texts.of("no progress for {0} s", stallLimit.toSeconds()));
             }
         } while (!ended.await(POLL_MILLIS, TimeUnit.MILLISECONDS));
         return error;
@@ -59,7 +60,9 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     private String phase() {
         long downloaded = layers.values().stream().mapToLong(Layer::downloaded).sum() / MEGABYTE;
         long size = layers.values().stream().mapToLong(Layer::size).sum() / MEGABYTE;
-        return size == 0 ? "pulling " + image : "pulling %s (%s of %s MB)".formatted(image, downloaded, size);
+        return size == 0
+                ? Texts.of("pulling {0}", image)
+                : Texts.of("pulling {0} ({1} of {2} MB)", image, downloaded, size);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.text.Texts;
 
 /**
  * The engine's images: looks them up, and pulls what is missing.
@@ -40,33 +41,35 @@ public record ImageStore(Engine engine, Duration stallLimit) {
         }
         Optional<String> failure = pull(image, progress);
         return look(image)
-                .orElseThrow(() -> new ClusterException(
-                        "Cannot pull %s (%s). Try again with quorumbook doctor --pull, or set %s to a copy of the image."
-                                .formatted(image, failure.orElse("the engine ended the pull early"), setting)));
+                .orElseThrow(() -> new ClusterException(Texts.of(
+                        "Cannot pull {0} ({1}). Try again with quorumbook doctor --pull, or set {2} to a copy of the image.",
+                        image, failure.orElse("the engine ended the pull early"), setting)));
     }
 
     Optional<Found> look(String image) {
         try {
             InspectImageResponse found = engine.ask(
-                    "looking for the image " + image,
+                    Texts.of("looking for the image {0}", image),
                     docker -> docker.inspectImageCmd(image).exec());
             String folder = found.getConfig() == null ? null : found.getConfig().getWorkingDir();
             return Optional.of(new Found(image, found.getId(), folder == null ? "" : folder));
         } catch (NotFoundException e) {
             return Optional.empty();
         } catch (DockerException e) {
-            throw new ClusterException("Cannot look up the image %s (%s).".formatted(image, Engine.reason(e)), e);
+            throw new ClusterException(Texts.of("Cannot look up the image {0} ({1}).", image, Engine.reason(e)), e);
         }
     }
 
     /** Returns the reason if it fails. Testcontainers' client adds the user's credentials for the registry. */
     private Optional<String> pull(String image, Progress progress) {
         try (ImagePull pull = new ImagePull(image)) {
-            engine.ask("pulling " + image, docker -> docker.pullImageCmd(image).exec(pull));
+            engine.ask(
+                    Texts.of("pulling {0}", image),
+                    docker -> docker.pullImageCmd(image).exec(pull));
             return pull.await(stallLimit, progress);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("Interrupted while pulling " + image + ".", e);
+            throw new ClusterException(Texts.of("Interrupted while pulling {0}.", image), e);
         } catch (IOException e) {
             return Optional.of(Engine.reason(e));
         }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 
 /** Which nodes have left the network of their peers. They stay away when they are stopped and started. */
 final class Isolations {
@@ -21,7 +22,8 @@ final class Isolations {
 
     void isolate(ContainerNode node) {
         if (isIsolated(node.id())) {
-            throw new ClusterException(node.id() + " is isolated already; /rejoin " + node.id() + " heals it.");
+            throw new ClusterException(
+                    Texts.of("{0} is isolated already; /rejoin {1} heals it.", node.id(), node.id()));
         }
         networks.leave(node.id(), node.container());
         isolated.add(node.id());
@@ -34,6 +36,6 @@ final class Isolations {
         }
         networks.join(node.id(), node.container());
         isolated.remove(node.id());
-        return List.of(node.id() + " is on the network of its peers again");
+        return List.of(Texts.of("{0} is on the network of its peers again", node.id()));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.text.Texts;
 
 /** Small files worth keeping from one run to the next: what was learned about an image, by the image's id. */
 public record Keepsakes(Path folder) {
@@ -48,7 +49,7 @@ public record Keepsakes(Path folder) {
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException e) {
-            throw new ClusterException("Cannot write to " + folder + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot write to {0} ({1}).", folder, e.getMessage()), e);
         }
     }
 
@@ -57,7 +58,7 @@ public record Keepsakes(Path folder) {
         try {
             AtomicFiles.writeOwnerOnly(folder.resolve(name), content);
         } catch (IOException e) {
-            throw new ClusterException("Cannot write to " + folder + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot write to {0} ({1}).", folder, e.getMessage()), e);
         }
     }
 }

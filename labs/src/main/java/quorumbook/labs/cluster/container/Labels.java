@@ -18,6 +18,7 @@ import java.util.UUID;
 import org.testcontainers.DockerClientFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.text.Texts;
 
 /**
  * The marks on everything that we create in an engine: whose it is, and of which run. Several people and machines may share
@@ -57,7 +58,7 @@ public record Labels(String home, String run) {
             String known = Files.exists(file) ? Files.readString(file).strip() : "";
             return known.isEmpty() ? begin(file) : known;
         } catch (IOException e) {
-            throw new ClusterException("Cannot read or write " + file + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot read or write {0} ({1}).", file, e.getMessage()), e);
         }
     }
 

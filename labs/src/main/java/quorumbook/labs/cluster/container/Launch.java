@@ -26,6 +26,7 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.text.Texts;
 
 /** One cluster on its way from a shape to running containers; on failure nothing is left behind. */
 final class Launch {
@@ -81,7 +82,7 @@ final class Launch {
             ContainerCluster cluster = Halfway.never(() -> create(wanted));
             try {
                 if (spec.initially() == Initially.RUNNING) {
-                    progress.phase("starting " + spec.describe());
+                    progress.phase(Texts.of("starting {0}", spec.describe()));
                     cluster.startAll();
                 }
                 return cluster;
@@ -99,7 +100,7 @@ final class Launch {
     }
 
     private ContainerCluster create(ClientPorts clientPorts) {
-        progress.phase("creating " + spec.describe());
+        progress.phase(Texts.of("creating {0}", spec.describe()));
         String name = "quorumbook-" + labels.run() + "-" + NUMBER.incrementAndGet();
         List<NodeSpec> specs = spec.nodes();
         List<NodeId> ids = specs.stream().map(NodeSpec::id).toList();
@@ -151,8 +152,9 @@ final class Launch {
 
     private ClusterException refused(DockerException e) {
         return new ClusterException(
-                "The Docker engine refused to start %s (%s). --runtime processes needs no containers."
-                        .formatted(spec.describe(), Engine.reason(e)),
+                Texts.of(
+                        "The Docker engine refused to start {0} ({1}). --runtime processes needs no containers.",
+                        spec.describe(), Engine.reason(e)),
                 e);
     }
 }

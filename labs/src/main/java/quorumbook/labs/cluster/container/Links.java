@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Together;
+import quorumbook.labs.text.Texts;
 
 /**
  * Single links that are cut: each end drops what it would send to the other's address. A short-lived container that shares
@@ -38,11 +39,11 @@ final class Links {
     /** Cuts the link between two running nodes; returns what was done at either end. */
     List<String> cut(NodeId one, NodeId other, Map<NodeId, ContainerNode> nodes) {
         if (one.equals(other)) {
-            throw new ClusterException(one + " has no link to " + other + ".");
+            throw new ClusterException(Texts.of("{0} has no link to {1}.", one, other));
         }
         if (cuts.containsKey(Set.of(one, other))) {
             throw new ClusterException(
-                    "The link between " + one + " and " + other + " is cut already; /rejoin " + one + " heals it.");
+                    Texts.of("The link between {0} and {1} is cut already; /rejoin {2} heals it.", one, other, one));
         }
         try {
             return drop(one, other, nodes);
@@ -60,7 +61,7 @@ final class Links {
             String address = address(node(nodes, ends.get(1)));
             route("add", node(nodes, ends.get(0)), address);
             lost.put(ends.get(0), address);
-            return ends.get(0) + " drops everything for " + ends.get(1) + " (" + address + ")";
+            return Texts.of("{0} drops everything for {1} ({2})", ends.get(0), ends.get(1), address);
         });
     }
 
@@ -71,10 +72,11 @@ final class Links {
             if (pair.contains(node)) {
                 unroute(cuts.getOrDefault(pair, Map.of()), nodes);
                 cuts.remove(pair);
-                healed.add("the link between "
-                        + String.join(
+                healed.add(Texts.of(
+                        "the link between {0} is whole",
+                        Texts.join(
                                 " and ",
-                                pair.stream().sorted().map(NodeId::toString).toList()) + " is whole");
+                                pair.stream().sorted().map(NodeId::toString).toList())));
             }
         }
         return healed;
@@ -112,8 +114,8 @@ final class Links {
 
     private String address(ContainerNode node) {
         Optional<String> address = networks.addressAmongPeers(node.id(), node.container());
-        return address.orElseThrow(() -> new ClusterException(
-                "cannot cut a link of " + node.id() + ": it has no address among its peers, it is isolated or down"));
+        return address.orElseThrow(() -> new ClusterException(Texts.of(
+                "cannot cut a link of {0}: it has no address among its peers, it is isolated or down", node.id())));
     }
 
     private void route(String change, ContainerNode node, String address) {
@@ -122,7 +124,7 @@ final class Links {
                 .withCapAdd(Capability.NET_ADMIN);
         Errand.run(
                 engine,
-                "changing the routes of " + node.id(),
+                Texts.of("changing the routes of {0}", node.id()),
                 "",
                 Map.of(),
                 docker -> docker.createContainerCmd(toolbox)

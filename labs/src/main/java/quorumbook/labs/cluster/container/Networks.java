@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 
 /**
  * The two networks of a cluster. Servers speak to each other over {@code peers}, by name; clients on this machine come in
@@ -106,9 +107,10 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                     docker -> command.apply(docker).withDriver("bridge").exec().getId());
         } catch (DockerException e) {
             throw new ClusterException(
-                    "The Docker engine cannot create a network (" + Engine.reason(e)
-                            + "). If it has no addresses left, docker network prune frees those that nothing uses."
-                            + " --runtime processes needs no network.",
+                    Texts.of(
+                            "The Docker engine cannot create a network ({0}). If it has no addresses left, docker"
+                                    + " network prune frees those that nothing uses. --runtime processes needs no network.",
+                            Engine.reason(e)),
                     e);
         }
     }
@@ -118,7 +120,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                 .withAliases(node.toString())
                 .withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(addresses.of(node)));
         engine.ask(
-                "connecting " + node,
+                Texts.of("connecting {0}", node),
                 docker -> docker.connectToNetworkCmd()
                         .withNetworkId(peers)
                         .withContainerId(container)
@@ -128,7 +130,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
 
     void leave(NodeId node, String container) {
         engine.ask(
-                "disconnecting " + node,
+                Texts.of("disconnecting {0}", node),
                 docker -> docker.disconnectFromNetworkCmd()
                         .withNetworkId(peers)
                         .withContainerId(container)
@@ -140,7 +142,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
     Optional<String> addressAmongPeers(NodeId node, String container) {
         return engine
                 .ask(
-                        "looking at " + node,
+                        Texts.of("looking at {0}", node),
                         docker -> docker.inspectContainerCmd(container).exec())
                 .getNetworkSettings()
                 .getNetworks()

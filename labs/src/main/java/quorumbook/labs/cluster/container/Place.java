@@ -14,6 +14,7 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Address;
 import quorumbook.labs.cluster.config.Layout;
+import quorumbook.labs.text.Texts;
 
 /**
  * What the images' layout promises, and where our files go in it: the official images of ZooKeeper and Kafka, or any with the
@@ -60,10 +61,10 @@ public record Place(String data, String libraries, Optional<String> user) {
     static void check(Software software, ImageStore.Found image) {
         if (software == Software.ZOOKEEPER
                 && (image.workingFolder().isEmpty() || image.workingFolder().equals("/"))) {
-            throw new ClusterException(
-                    "The image " + image.name() + " has not the layout of the official zookeeper image: "
-                            + "its working folder should be that of ZooKeeper, with the jars in lib. Set "
-                            + Images.variable(software) + " to another image.");
+            throw new ClusterException(Texts.of(
+                    "The image {0} has not the layout of the official zookeeper image: its working folder"
+                            + " should be that of ZooKeeper, with the jars in lib. Set {1} to another image.",
+                    image.name(), Images.variable(software)));
         }
     }
 

@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.Availability.Available;
 import quorumbook.labs.cluster.Availability.Unavailable;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
+import quorumbook.labs.text.Texts;
 
 /** Whether labs can run in containers here, found out without a Docker client where that is possible. */
 public record Survey(EngineAddress address, Images images) {
@@ -32,16 +33,19 @@ public record Survey(EngineAddress address, Images images) {
 
     Availability availability() {
         if (!address.isHere()) {
-            return new Unavailable(elsewhere(), "Unset DOCKER_HOST, " + OTHERWISE + ".");
+            return new Unavailable(elsewhere(), Texts.of("Unset DOCKER_HOST, {0}.", OTHERWISE));
         }
         Answer engine = engine();
         if (!engine.isThere()) {
             return new Unavailable(
-                    "no Docker engine answers at " + address.uri() + " (" + engine.words() + ")",
-                    "Install or start Docker, " + OTHERWISE + ".");
+                    Texts.of("no Docker engine answers at {0} ({1})", address.uri(), engine.words()),
+                    Texts.of("Install or start Docker, {0}.", OTHERWISE));
         }
-        return new Available(engine.words() + " answers and "
-                + (missingImages().isEmpty() ? "the images are here" : "images are pulled when needed"));
+        return new Available(Texts.of(
+                missingImages().isEmpty()
+                        ? "{0} answers and the images are here"
+                        : "{0} answers and images are pulled when needed",
+                engine.words()));
     }
 
     Availability availabilityOffline() {
@@ -49,24 +53,25 @@ public record Survey(EngineAddress address, Images images) {
         List<String> missing = online instanceof Available ? missingImages() : List.of();
         return missing.isEmpty()
                 ? online
-                : new Unavailable("these images are not here: " + String.join(", ", missing), PULL);
+                : new Unavailable(Texts.of("these images are not here: {0}", String.join(", ", missing)), PULL);
     }
 
     List<Finding> findings() {
         if (!address.isHere()) {
-            return List.of(
-                    new Finding(Level.BAD, "Docker engine", elsewhere(), "Unset DOCKER_HOST, " + OTHERWISE + "."));
+            return List.of(new Finding(
+                    Level.BAD, "Docker engine", elsewhere(), Texts.of("Unset DOCKER_HOST, {0}.", OTHERWISE)));
         }
         Answer engine = engine();
         if (!engine.isThere()) {
             return List.of(new Finding(
                     Level.BAD,
                     "Docker engine",
-                    "none answers at " + address.uri() + " (" + engine.words() + ")",
-                    "Install or start Docker, " + OTHERWISE + "."));
+                    Texts.of("none answers at {0} ({1})", address.uri(), engine.words()),
+                    Texts.of("Install or start Docker, {0}.", OTHERWISE)));
         }
         List<Finding> findings = new ArrayList<>();
-        findings.add(new Finding(Level.GOOD, "Docker engine", engine.words() + " at " + address.uri(), ""));
+        findings.add(
+                new Finding(Level.GOOD, "Docker engine", Texts.of("{0} at {1}", engine.words(), address.uri()), ""));
         unsupportedEngine()
                 .ifPresent(why -> findings.add(new Finding(
                         Level.NOTE,
@@ -78,14 +83,16 @@ public record Survey(EngineAddress address, Images images) {
         for (String image : images.all()) {
             findings.add(
                     missing.contains(image)
-                            ? new Finding(Level.NOTE, "image " + image, "will be pulled when first needed", PULL)
-                            : new Finding(Level.GOOD, "image " + image, "is here", ""));
+                            ? new Finding(
+                                    Level.NOTE, Texts.of("image {0}", image), "will be pulled when first needed", PULL)
+                            : new Finding(Level.GOOD, Texts.of("image {0}", image), "is here", ""));
         }
         return findings;
     }
 
     private String elsewhere() {
-        return "the Docker engine is on another machine (" + address.uri() + "), whose loopback ports we cannot reach";
+        return Texts.of(
+                "the Docker engine is on another machine ({0}), whose loopback ports we cannot reach", address.uri());
     }
 
     private Answer engine() {
@@ -94,7 +101,8 @@ public record Survey(EngineAddress address, Images images) {
                     new EngineProbe(address).get("/version", ENGINE_ANSWERS).body();
             Matcher matcher = VERSION.matcher(version);
             // The platform's own version may come first; the engine's follows it.
-            return new Answer(true, "Docker engine " + (matcher.find() ? matcher.group(1) : "of unknown version"));
+            return new Answer(
+                    true, Texts.of("Docker engine {0}", matcher.find() ? matcher.group(1) : "of unknown version"));
         } catch (IOException e) {
             return new Answer(false, String.valueOf(e.getMessage()));
         }

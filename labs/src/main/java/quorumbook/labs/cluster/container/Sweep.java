@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Together;
+import quorumbook.labs.text.Texts;
 
 /** Removes the containers and networks of runs that died, by their labels. Several sweeps at once do no harm. */
 public record Sweep(Engine engine, Labels labels, Run run) {
@@ -66,11 +67,11 @@ public record Sweep(Engine engine, Labels labels, Run run) {
                 .toList();
         List<String> removed = new ArrayList<>(Together.map(containers, container -> {
             ContainerNode.remove(engine, container.getId());
-            return "Removed the container " + container.getNames()[0].substring(1) + " of a workbook that died.";
+            return Texts.of("Removed the container {0} of a workbook that died.", container.getNames()[0].substring(1));
         }));
         networks.forEach(this::removeUnused);
         if (!networks.isEmpty()) {
-            removed.add("Removed " + networks.size() + " container networks of a workbook that died.");
+            removed.add(Texts.of("Removed {0} container networks of a workbook that died.", networks.size()));
         }
         return removed;
     }

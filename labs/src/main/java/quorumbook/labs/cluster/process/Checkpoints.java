@@ -16,6 +16,7 @@ import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.text.Texts;
 
 /**
  * What {@code kafka-storage format} writes about a new cluster's features: made once per version of Kafka by that very tool,
@@ -56,8 +57,9 @@ final class Checkpoints {
         try {
             boolean ended = child.awaitEnd(PATIENCE);
             if (!ended || child.exitCode() != 0) {
-                throw new ClusterException("Kafka's own format tool " + (ended ? "failed" : "did not end") + ": "
-                        + Files.readString(console, UTF_8).strip());
+                throw new ClusterException(Texts.of(
+                        ended ? "Kafka's own format tool failed: {0}" : "Kafka's own format tool did not end: {0}",
+                        Files.readString(console, UTF_8).strip()));
             }
             return Files.readAllBytes(data.resolve(KRaftIdentity.CHECKPOINT));
         } catch (InterruptedException e) {

@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.DataSum;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Kept;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 
 /** The copies of data folders that a cluster keeps, in its own folder. */
 final class Copies {
@@ -35,14 +36,15 @@ final class Copies {
                 Folders.copy(written, place);
             }
         }
-        return List.of("its data folder holds " + DataSum.of(copy));
+        return List.of(Texts.of("its data folder holds {0}", DataSum.of(copy)));
     }
 
     /** Puts back what was copied, in place of what the server has written since. */
     List<String> setBack(Disk disk, Kept kept) throws IOException {
         Path copy = kept.copy();
         if (!copy.startsWith(folder) || !Files.exists(copy)) {
-            throw new ClusterException("What was kept of " + kept.node() + " is not with this cluster any more.");
+            throw new ClusterException(
+                    Texts.of("What was kept of {0} is not with this cluster any more.", kept.node()));
         }
         DataSum before = sum(disk);
         disk.wipe();

@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.text.Texts;
 
 /** Where a server's data lies, and what that place holds before a first start. */
 sealed interface Disk {
@@ -50,8 +51,9 @@ sealed interface Disk {
 
         @Override
         public String emptiness(NodeFiles files) {
-            return "the data folder holds nothing but "
-                    + (files.data().isEmpty()
+            return Texts.of(
+                    "the data folder holds nothing but {0}",
+                    files.data().isEmpty()
                             ? "its name"
                             : String.join(
                                     ", ",
@@ -93,14 +95,14 @@ sealed interface Disk {
         /** A link may lead to the data of a server that has nothing to do with us. */
         private void mustLieInside(Path written) throws IOException {
             if (!written.toRealPath().startsWith(spec.folder().toRealPath())) {
-                throw new ClusterException(
-                        written + " leads out of " + spec.folder() + ", and is not emptied. Use a folder, not a link.");
+                throw new ClusterException(Texts.of(
+                        "{0} leads out of {1}, and is not emptied. Use a folder, not a link.", written, spec.folder()));
             }
         }
 
         @Override
         public String emptiness(NodeFiles files) {
-            return VERSION + " is gone";
+            return Texts.of("{0} is gone", VERSION);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 
 /** Which links of an ensemble are cut or slow, and whom that isolates. */
 final class Isolations {
@@ -25,7 +26,7 @@ final class Isolations {
 
     List<String> isolate(NodeId node) throws InterruptedException {
         if (!isolated.add(node)) {
-            throw new ClusterException(node + " is isolated already; /rejoin " + node + " heals it.");
+            throw new ClusterException(Texts.of("{0} is isolated already; /rejoin {1} heals it.", node, node));
         }
         return hold(links.of(node));
     }
@@ -38,16 +39,17 @@ final class Isolations {
         Link link = whole(one, other);
         link.slowDown(by);
         return List.of(
-                "late by " + by.toMillis() + " ms: " + link, sent(List.of(link)) + " bytes were sent into it so far");
+                Texts.of("late by {0} ms: {1}", by.toMillis(), link),
+                Texts.of("{0} bytes were sent into it so far", sent(List.of(link))));
     }
 
     private Link whole(NodeId one, NodeId other) {
         Link link = links.between(one, other)
                 .findFirst()
-                .orElseThrow(() -> new ClusterException(one + " has no link to " + other + "."));
+                .orElseThrow(() -> new ClusterException(Texts.of("{0} has no link to {1}.", one, other)));
         if (!link.isWhole()) {
             String what = link.isHeld() ? "cut" : "slow";
-            throw new ClusterException("The link " + link + " is " + what + " already; /rejoin " + one + " heals it.");
+            throw new ClusterException(Texts.of("The link {0} is {1} already; /rejoin {2} heals it.", link, what, one));
         }
         return link;
     }
@@ -57,7 +59,7 @@ final class Isolations {
         List<Link> harmed =
                 links.of(node).stream().filter(link -> !link.isWhole()).toList();
         if (harmed.isEmpty()) {
-            throw new ClusterException(node + " is not isolated, and no link of it is cut or slow.");
+            throw new ClusterException(Texts.of("{0} is not isolated, and no link of it is cut or slow.", node));
         }
         isolated.remove(node);
         List<Link> healing = harmed.stream()
@@ -66,19 +68,20 @@ final class Isolations {
         long bytes = healing.stream().mapToLong(Link::bytes).sum();
         healing.forEach(links::heal);
         return List.of(
-                "passing again: " + names(healing),
-                bytes + " bytes had been held or late",
-                "still cut: "
-                        + names(harmed.stream()
+                Texts.of("passing again: {0}", names(healing)),
+                Texts.of("{0} bytes had been held or late", bytes),
+                Texts.of(
+                        "still cut: {0}",
+                        names(harmed.stream()
                                 .filter(link -> !healing.contains(link))
-                                .toList()));
+                                .toList())));
     }
 
     /** Servers of a quorum ping each other twice a tick: bytes that get stuck show that the cut is where it should be. */
     private static List<String> hold(List<Link> cut) throws InterruptedException {
         List<Link> fresh = cut.stream().filter(link -> !link.isHeld()).toList();
         fresh.forEach(Link::hold);
-        return List.of("cut: " + names(cut), sent(cut) + " bytes stuck in it so far");
+        return List.of(Texts.of("cut: {0}", names(cut)), Texts.of("{0} bytes stuck in it so far", sent(cut)));
     }
 
     private static long sent(List<Link> links) throws InterruptedException {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.text.Texts;
 
 /**
  * Which processes a run has started, written down so that a later run can end those that outlived it. A pid alone proves
@@ -51,7 +52,7 @@ final class PidFiles {
         try {
             Files.deleteIfExists(folder.resolve(String.valueOf(child.pid())));
         } catch (IOException e) {
-            throw new ClusterException("Cannot delete the pid file of process " + child.pid() + ".", e);
+            throw new ClusterException(Texts.of("Cannot delete the pid file of process {0}.", child.pid()), e);
         }
     }
 
@@ -103,11 +104,12 @@ final class PidFiles {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             throw new ClusterException(
-                    "Servers left by a workbook that died do not end when killed: "
-                            + processes.stream()
+                    Texts.of(
+                            "Servers left by a workbook that died do not end when killed: {0}",
+                            String.valueOf(processes.stream()
                                     .filter(ProcessHandle::isAlive)
                                     .map(ProcessHandle::pid)
-                                    .toList(),
+                                    .toList())),
                     e);
         }
     }

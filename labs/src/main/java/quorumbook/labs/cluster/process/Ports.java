@@ -13,6 +13,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.StandardPort;
+import quorumbook.labs.text.Texts;
 
 /** Ports on loopback for servers. A {@link PortClaim} keeps other clusters from each. */
 final class Ports {
@@ -45,9 +46,10 @@ final class Ports {
     /** A port that was chosen elsewhere. Two clusters of this workbook that were given the same port share the claim. */
     static Reserved claim(int port) {
         if (!SharedClaims.take(port) && !awaitClaim(port)) {
-            throw new PortTaken(
-                    "Port " + port + " belongs to another workbook on this machine. Leave that one, or open "
-                            + "the lesson again with /goto for other ports.");
+            throw new PortTaken(Texts.of(
+                    "Port {0} belongs to another workbook on this machine. Leave that one, or open the lesson"
+                            + " again with /goto for other ports.",
+                    port));
         }
         AtomicBoolean given = new AtomicBoolean();
         return new Reserved(port, () -> {
@@ -68,7 +70,7 @@ final class Ports {
             return Eventually.holds(INHERITED, () -> SharedClaims.take(port));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("The wait for port " + port + " was interrupted.", e);
+            throw new ClusterException(Texts.of("The wait for port {0} was interrupted.", port), e);
         }
     }
 

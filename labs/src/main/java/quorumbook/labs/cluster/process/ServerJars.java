@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.labs.text.Texts;
 
 /** Where the build has laid the jars of each line-up. */
 final class ServerJars {
@@ -56,7 +57,7 @@ final class ServerJars {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new ClusterException("Cannot read " + folder + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot read {0} ({1}).", folder, e.getMessage()), e);
         }
     }
 
@@ -65,8 +66,9 @@ final class ServerJars {
     }
 
     private String absence(Software software) {
-        return "The jars of " + software.lineup() + " " + Versions.built().of(software) + " are not in "
-                + folder(software) + ".";
+        return Texts.of(
+                "The jars of {0} {1} are not in {2}.",
+                software.lineup(), Versions.built().of(software), folder(software));
     }
 
     private Path folder(Software software) {

@@ -16,6 +16,7 @@ import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.config.StandaloneFiles;
+import quorumbook.labs.text.Texts;
 
 /** What all clusters of one state folder are made with. */
 final class Workshop {
@@ -103,10 +104,10 @@ final class Workshop {
         List<String> removed = new ArrayList<>();
         for (Path cluster : clusters(ours)) {
             for (long pid : new PidFiles(cluster, dead).killSurvivors()) {
-                removed.add("Ended server process " + pid + ", which a workbook that died had left.");
+                removed.add(Texts.of("Ended server process {0}, which a workbook that died had left.", pid));
             }
             Folders.delete(cluster);
-            removed.add("Removed the server data of a workbook that died (run " + dead + ").");
+            removed.add(Texts.of("Removed the server data of a workbook that died (run {0}).", dead));
         }
         Folders.delete(ours);
         if (Folders.deleteIfEmpty(run.folder(dead))) {
@@ -126,8 +127,10 @@ final class Workshop {
 
     private static ClusterException unwritable(Path folder, IOException e) {
         return new ClusterException(
-                "Cannot write to " + folder + " (" + e.getMessage() + "). Free some space there or set "
-                        + "QUORUMBOOK_STATE to a folder that you can write to.",
+                Texts.of(
+                        "Cannot write to {0} ({1}). Free some space there or set QUORUMBOOK_STATE to a folder that"
+                                + " you can write to.",
+                        folder, e.getMessage()),
                 e);
     }
 }

@@ -27,6 +27,7 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.cluster.ready.Awaited.Hopeless;
 import quorumbook.labs.cluster.ready.Awaited.Ready;
 import quorumbook.labs.cluster.ready.Awaited.Waiting;
+import quorumbook.labs.text.Texts;
 
 /** Every running broker is registered, and a partition with a replica on each takes a record that all of them have. */
 final class KafkaReadiness implements AutoCloseable {
@@ -49,8 +50,9 @@ final class KafkaReadiness implements AutoCloseable {
         if (voters > 0 && voters(running) < voters / 2 + 1) {
             return new Hopeless(
                     running.get(0).id(),
-                    "cannot serve: a quorum is " + (voters / 2 + 1) + " of " + voters + " controllers, and "
-                            + voters(running) + " run");
+                    Texts.of(
+                            "cannot serve: a quorum is {0} of {1} controllers, and {2} run",
+                            voters / 2 + 1, voters, voters(running)));
         }
         for (NodeSpec broker : brokers(running)) {
             Endpoint door = cluster.client(broker.id());
@@ -58,7 +60,9 @@ final class KafkaReadiness implements AutoCloseable {
                 socket.connect(new InetSocketAddress(door.host(), door.port()), (int) PATIENCE.toMillis());
             } catch (IOException e) {
                 return new Waiting(
-                        "starting " + broker.id(), broker.id(), "to answer at " + door + " (" + e.getMessage() + ")");
+                        Texts.of("starting {0}", broker.id()),
+                        broker.id(),
+                        Texts.of("to answer at {0} ({1})", door, e.getMessage()));
             }
         }
         return new Ready();
@@ -73,10 +77,11 @@ final class KafkaReadiness implements AutoCloseable {
             return brokers.stream()
                     .filter(broker -> !known.contains(broker.serverId()))
                     .findFirst()
-                    .<Awaited>map(broker -> waitingFor(broker, "to be registered; those that are: " + known))
+                    .<Awaited>map(broker -> waitingFor(
+                            broker, Texts.of("to be registered; those that are: {0}", String.valueOf(known))))
                     .orElseGet(Ready::new);
         } catch (ExecutionException | TimeoutException e) {
-            return waitingFor(brokers.get(0), "or a peer to describe the cluster; " + reason(e));
+            return waitingFor(brokers.get(0), Texts.of("or a peer to describe the cluster; {0}", reason(e)));
         }
     }
 
@@ -87,7 +92,9 @@ final class KafkaReadiness implements AutoCloseable {
             return new Ready();
         } catch (ExecutionException | TimeoutException e) {
             return new Waiting(
-                    "checking", brokers.get(0).id(), "and its peers to take a record with acks=all; " + reason(e));
+                    "checking",
+                    brokers.get(0).id(),
+                    Texts.of("and its peers to take a record with acks=all; {0}", reason(e)));
         }
     }
 
@@ -133,10 +140,13 @@ final class KafkaReadiness implements AutoCloseable {
                 return new Ready();
             }
             within(admin.deleteTopics(List.of(TOPIC)).all());
-            return new Waiting("checking", brokers.get(0).id(), "and its peers to forget the topic " + TOPIC);
+            return new Waiting(
+                    "checking", brokers.get(0).id(), Texts.of("and its peers to forget the topic {0}", TOPIC));
         } catch (ExecutionException | TimeoutException e) {
             return new Waiting(
-                    "checking", brokers.get(0).id(), "and its peers to delete the topic " + TOPIC + "; " + reason(e));
+                    "checking",
+                    brokers.get(0).id(),
+                    Texts.of("and its peers to delete the topic {0}; {1}", TOPIC, reason(e)));
         }
     }
 

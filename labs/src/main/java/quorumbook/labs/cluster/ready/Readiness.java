@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.ready.Awaited.Hopeless;
 import quorumbook.labs.cluster.ready.Awaited.Ready;
 import quorumbook.labs.cluster.ready.Awaited.Waiting;
+import quorumbook.labs.text.Texts;
 
 /** Waits until a cluster serves, asked as a client asks; a log is read only to explain why it does not. */
 public final class Readiness {
@@ -80,7 +81,8 @@ public final class Readiness {
             settle(sight);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("The wait for " + cluster.spec().describe() + " was interrupted.", e);
+            throw new ClusterException(
+                    Texts.of("The wait for {0} was interrupted.", cluster.spec().describe()), e);
         }
     }
 
@@ -107,13 +109,15 @@ public final class Readiness {
     }
 
     private void settle(Sight<Awaited> sight) {
-        Awaited last = sight.last().orElseGet(() -> new Waiting("", first(), "to answer; " + cause(sight)));
+        Awaited last = sight.last().orElseGet(() -> new Waiting("", first(), Texts.of("to answer; {0}", cause(sight))));
         if (last instanceof Hopeless hopeless) {
-            throw new ClusterException(hopeless.node() + " " + hopeless.words() + "." + log(hopeless.node()));
+            throw new ClusterException(
+                    Texts.of("{0} {1}.{2}", hopeless.node(), hopeless.words(), log(hopeless.node())));
         }
         if (last instanceof Waiting waiting) {
-            throw new ClusterException("Not ready after " + deadline.toSeconds() + " s: waited for " + waiting.node()
-                    + " " + waiting.words() + "." + log(waiting.node()));
+            throw new ClusterException(Texts.of(
+                    "Not ready after {0} s: waited for {1} {2}.{3}",
+                    deadline.toSeconds(), waiting.node(), waiting.words(), log(waiting.node())));
         }
     }
 
@@ -121,7 +125,7 @@ public final class Readiness {
         List<String> lines = cluster.serverLog(node, LOG_LINES);
         return lines.isEmpty()
                 ? " Its server log is empty."
-                : " The last lines of its server log:\n  " + String.join("\n  ", lines);
+                : Texts.of(" The last lines of its server log:\n  {0}", String.join("\n  ", lines));
     }
 
     private NodeId first() {

@@ -19,6 +19,7 @@ import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SyncRequest;
+import quorumbook.labs.text.Texts;
 
 /**
  * The shortest session there is: begin, sync, end. Spoken by hand, for ZooKeeper's own client takes a tenth of a second to
@@ -61,7 +62,7 @@ final class SyncProbe {
         }
         Code synced = ask(new RequestHeader(1, OpCode.sync), new SyncRequest("/"));
         ask(new RequestHeader(2, OpCode.closeSession));
-        return synced == Code.OK ? Optional.empty() : Optional.of("it ended with " + synced);
+        return synced == Code.OK ? Optional.empty() : Optional.of(Texts.of("it ended with {0}", synced));
     }
 
     private Code ask(Record... request) throws IOException {
@@ -85,7 +86,7 @@ final class SyncProbe {
     private BinaryInputArchive receive() throws IOException {
         int length = in.readInt();
         if (length < 0 || length > LONGEST_REPLY) {
-            throw new IOException("a reply of " + length + " bytes");
+            throw new IOException(Texts.of("a reply of {0} bytes", length));
         }
         byte[] reply = new byte[length];
         in.readFully(reply);

@@ -3,12 +3,13 @@ package quorumbook.labs.history.invariant;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.text.Texts;
 
 /** How much must have happened before anything can be told: an invariant that nothing tested has not held. */
 record Enough(int least, String what) {
     Enough {
         if (least < 1) {
-            throw new IllegalArgumentException("at least " + least + " " + what + " would prove nothing");
+            throw new IllegalArgumentException(Texts.of("at least {0} {1} would prove nothing", least, what));
         }
     }
 
@@ -17,13 +18,13 @@ record Enough(int least, String what) {
         return seen >= least
                 ? Optional.empty()
                 : Optional.of(new Judgement.CannotTell(
-                        "only " + seen + " " + what + " of the " + least + " that are needed to tell"));
+                        Texts.of("only {0} {1} of the {2} that are needed to tell", seen, what, least)));
     }
 
     /** The first few of them, in words. */
     static String some(List<String> all) {
         int shown = Math.min(all.size(), 3);
-        String words = String.join(", ", all.subList(0, shown));
-        return shown < all.size() ? words + " and " + (all.size() - shown) + " more" : words;
+        String words = Texts.join(", ", all.subList(0, shown));
+        return shown < all.size() ? Texts.of("{0} and {1} more", words, all.size() - shown) : words;
     }
 }

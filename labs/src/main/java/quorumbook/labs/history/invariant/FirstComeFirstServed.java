@@ -8,6 +8,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.text.Texts;
 
 /**
  * Who drew the smaller place acquires first, unless he is gone. One that is found to be gone only later may have been gone
@@ -53,13 +54,14 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
         int seen = contested;
         return doubt.or(() -> enough(least).doubt(seen))
                 .orElseGet(() -> new Judgement.Holds(
-                        seen + " times the one with the smallest place acquired while others waited"));
+                        Texts.of("{0} times the one with the smallest place acquired while others waited", seen)));
     }
 
     private Optional<Judgement> served(String client, Map<String, Waiting> queue, List<Event> events, int index) {
         Waiting served = queue.get(client);
         if (served == null) {
-            return Optional.of(new Judgement.CannotTell(client + " acquired without a known place in the queue"));
+            return Optional.of(
+                    new Judgement.CannotTell(Texts.of("{0} acquired without a known place in the queue", client)));
         }
         List<Waiting> passedOver = queue.values().stream()
                 .filter(other -> other.place() < served.place())
@@ -69,15 +71,16 @@ public record FirstComeFirstServed(String resource, int least) implements Invari
                 .findFirst();
         if (certain.isPresent()) {
             return Optional.of(new Judgement.Broken(
-                    certain.get().client() + " first, with place "
-                            + certain.get().place(),
-                    client + " acquired with place " + served.place(),
+                    Texts.of(
+                            "{0} first, with place {1}",
+                            certain.get().client(), certain.get().place()),
+                    Texts.of("{0} acquired with place {1}", client, served.place()),
                     List.of(certain.get().index(), index)));
         }
         return passedOver.stream()
                 .findFirst()
-                .map(other ->
-                        new Judgement.CannotTell(other.client() + " was passed over and found to be gone afterwards"));
+                .map(other -> new Judgement.CannotTell(
+                        Texts.of("{0} was passed over and found to be gone afterwards", other.client())));
     }
 
     /** Whether the next that is heard of the client is its end. */

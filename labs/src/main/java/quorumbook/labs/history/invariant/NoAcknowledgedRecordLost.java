@@ -8,6 +8,7 @@ import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
+import quorumbook.labs.text.Texts;
 
 /**
  * Every record that a producer was told is written can be read when the topic is last looked at.
@@ -27,7 +28,7 @@ public record NoAcknowledgedRecordLost(String topic, int least) implements Invar
     public Judgement look(History history) {
         Optional<SentRecords> looked = SentRecords.of(history, topic);
         if (looked.isEmpty()) {
-            return new Judgement.CannotTell("nobody read " + topic + " afterwards");
+            return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
         SentRecords records = looked.get();
         List<Operation> acknowledged = records.acknowledged();
@@ -36,20 +37,24 @@ public record NoAcknowledgedRecordLost(String topic, int least) implements Invar
             List<Integer> where = new ArrayList<>(Operations.ends(lost));
             where.add(records.index());
             return new Judgement.Broken(
-                    "all " + acknowledged.size() + " acknowledged records in " + topic,
-                    lost.size() + " lost: "
-                            + Enough.some(lost.stream()
+                    Texts.of("all {0} acknowledged records in {1}", acknowledged.size(), topic),
+                    Texts.of(
+                            "{0} lost: {1}",
+                            lost.size(),
+                            Enough.some(lost.stream()
                                     .map(send -> send.request().toString())
-                                    .toList()),
+                                    .toList())),
                     where);
         }
         Optional<Operation> doubtful = records.doubtful();
         if (doubtful.isPresent()) {
-            return new Judgement.CannotTell(doubtful.get().request() + " was sent twice, once with an unknown end");
+            return new Judgement.CannotTell(Texts.of(
+                    "{0} was sent twice, once with an unknown end",
+                    doubtful.get().request()));
         }
         return enough(least)
                 .doubt(acknowledged.size())
-                .orElseGet(() ->
-                        new Judgement.Holds("all " + acknowledged.size() + " acknowledged records are in " + topic));
+                .orElseGet(() -> new Judgement.Holds(
+                        Texts.of("all {0} acknowledged records are in {1}", acknowledged.size(), topic)));
     }
 }

@@ -10,6 +10,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.text.Texts;
 
 /**
  * Nobody acquires a resource while another holds it, and nobody touches it while another does. A holder that is found to be
@@ -38,8 +39,8 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
         }
         return holding.doubleHolding()
                 .or(() -> enough(least).doubt(holding.ever.size()))
-                .orElseGet(() ->
-                        new Judgement.Holds(holding.ever.size() + " clients held " + resource + ", one at a time"));
+                .orElseGet(() -> new Judgement.Holds(
+                        Texts.of("{0} clients held {1}, one at a time", holding.ever.size(), resource)));
     }
 
     /** Who holds the resource after each event, and who might not know yet that he has lost it. */
@@ -87,13 +88,13 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
             Optional<String> other = holders.keySet().stream().findFirst();
             if (overtaken.containsKey(client)) {
                 return Optional.of(broken(
-                        client + " " + what + " it after another had acquired it",
+                        Texts.of("{0} {1} it after another had acquired it", client, what),
                         List.of(overtaken.get(client), index)));
             }
             boolean foreign = what.equals("used") && !holders.containsKey(client) && other.isPresent();
             return foreign
                     ? Optional.of(broken(
-                            client + " used it while " + other.get() + " held it",
+                            Texts.of("{0} used it while {1} held it", client, other.get()),
                             List.of(holders.get(other.get()), index)))
                     : Optional.empty();
         }
@@ -103,12 +104,12 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
             return overtaken.entrySet().stream()
                     .findFirst()
                     .map(each -> broken(
-                            each.getKey() + " had not given it back when another acquired it",
+                            Texts.of("{0} had not given it back when another acquired it", each.getKey()),
                             List.of(holders.get(each.getKey()), each.getValue())));
         }
 
         private Judgement broken(String actual, List<Integer> where) {
-            return new Judgement.Broken("one holder of " + resource + " at a time", actual, where);
+            return new Judgement.Broken(Texts.of("one holder of {0} at a time", resource), actual, where);
         }
     }
 }

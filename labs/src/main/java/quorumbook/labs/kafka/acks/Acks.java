@@ -42,7 +42,7 @@ public final class Acks extends Exercise {
                         e -> AcksChecks.topic(e.lastTrial())),
                 check(
                                 acknowledged,
-                                "send reports each of " + AcksScenario.MANY + " records as acknowledged",
+                                Message.of("send reports each of {0} records as acknowledged", AcksScenario.MANY),
                                 e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
                         .after(topic),
                 check(

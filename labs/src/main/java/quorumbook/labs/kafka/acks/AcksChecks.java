@@ -13,6 +13,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 
 /** Judges the topic, the program's records and the predictions, each on the last trial. */
 final class AcksChecks {
@@ -99,6 +100,6 @@ final class AcksChecks {
             }
             losses.add(loss);
         }
-        return pass("{0}", String.join("; ", losses));
+        return pass("{0}", Texts.join("; ", losses));
     }
 }

@@ -15,6 +15,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
 
 /** Which broker was killed, which took over, and what the deletion by hand did. */
 final class ControllerChecks {
@@ -162,7 +163,7 @@ final class ControllerChecks {
         if (Sights.of(evidence.history().events())
                 .last(ControllerZnodes.CONTROLLER)
                 .isEmpty()) {
-            return unknownThen("/cluster shows which brokers run; " + RESET, "there is no /controller");
+            return unknownThen(Message.of("/cluster shows which brokers run; {0}", RESET), "there is no /controller");
         }
         Reign last = Reigns.of(evidence.history()).last().orElseThrow();
         if (last.wasSet()) {

@@ -7,6 +7,7 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 
@@ -51,8 +52,9 @@ public final class Idempotence extends Exercise {
                         Checks.callable(SIGNATURE, Checks.completes(NO_FAULT))),
                 check(
                                 "waits-for-a-late-reply",
-                                "publish waits " + Payments.LATENESS.toSeconds()
-                                        + " s for a late reply, and writes no duplicate",
+                                Message.of(
+                                        "publish waits {0} s for a late reply, and writes no duplicate",
+                                        Payments.LATENESS.toSeconds()),
                                 Checks.completes(LATE_REPLY))
                         .after(written),
                 check(
@@ -62,8 +64,9 @@ public final class Idempotence extends Exercise {
                         .after(written),
                 check(
                                 "no-gap-after-a-lost-request",
-                                "each value is written once, in order, if requests are lost for "
-                                        + Outage.LENGTH.toSeconds() + " s",
+                                Message.of(
+                                        "each value is written once, in order, if requests are lost for {0} s",
+                                        Outage.LENGTH.toSeconds()),
                                 Checks.completes(LOST_REQUEST, OUTAGE))
                         .after(written));
     }

@@ -30,6 +30,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.probe.MetricsProbe;
@@ -153,12 +154,13 @@ public final class ManyClients extends Exercise {
     public List<String> measurements(History history) {
         History trial = Evidence.of(history).lastTrial().history();
         Map<String, Measurement> runs = new LinkedHashMap<>();
-        CROWDS.forEach(size ->
-                RUN.of(size).in(trial).ifPresent(run -> runs.put(Measurement.grouped(size) + " clients", run)));
+        CROWDS.forEach(size -> RUN.of(size)
+                .in(trial)
+                .ifPresent(run -> runs.put(Message.of("{0} clients", Measurement.grouped(size)), run)));
         List<String> lines = new ArrayList<>(Measurement.chart("half write, half read", runs, Measurement::p50Micros));
         COUNTED.in(trial)
-                .ifPresent(count ->
-                        lines.add("The broker's connection-count metric showed " + Measurement.grouped(count) + "."));
+                .ifPresent(count -> lines.add(
+                        Message.of("The broker's connection-count metric showed {0}.", Measurement.grouped(count))));
         return lines;
     }
 

@@ -21,7 +21,7 @@ final class ResetReason {
                 .or(() -> settled.flatMap(Observation::leader)
                         .filter(leader -> !leader.equals(NodeId.zk(3)))
                         .map(leader -> Message.of("{0} leads, and not the server that the first three elect", leader)))
-                .map(mistake -> mistake + ", so this first start cannot pass the check.");
+                .map(mistake -> Message.of("{0}, so this first start cannot pass the check.", mistake));
     }
 
     private static Optional<String> wrongStart(StartChecks start) {

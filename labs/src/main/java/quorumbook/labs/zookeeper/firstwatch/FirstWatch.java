@@ -10,6 +10,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.TreeChecks;
 import quorumbook.labs.kit.Trial;
@@ -74,17 +75,17 @@ public final class FirstWatch extends Exercise {
                 check(
                                 "price-is-watched",
                                 "you are notified of a new price",
-                                e -> notified(e, WatchScenario.PRICE, "the value of $shop/price is set"))
+                                e -> notified(e, WatchScenario.PRICE, "the value of {0}/price is set"))
                         .after(IN_PLACE),
                 check(
                                 "orders-are-watched",
                                 "you are notified of a new order",
-                                e -> notified(e, WatchScenario.ORDER, "a child of $shop/orders is created"))
+                                e -> notified(e, WatchScenario.ORDER, "a child of {0}/orders is created"))
                         .after(IN_PLACE),
                 check(
                                 "opening-is-watched",
                                 "you are notified when the shop opens",
-                                e -> notified(e, WatchScenario.OPENING, "$shop/open is created"))
+                                e -> notified(e, WatchScenario.OPENING, "{0}/open is created"))
                         .after(IN_PLACE));
     }
 
@@ -94,7 +95,7 @@ public final class FirstWatch extends Exercise {
     }
 
     private static Verdict notified(Evidence evidence, Note<Boolean> fired, String template) {
-        String change = evidence.given().fill(template);
+        String change = Message.of(template, evidence.given().value("shop"));
         return evidence.lastTrial().get(fired)
                 ? pass("a watch fires when {0}", change)
                 : evidence.expected("a watch of yours fires when {0}", change)

@@ -3,6 +3,7 @@ package quorumbook.labs.zookeeper.install;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.Message;
 
 /** Mistakes in a server's files that an editor does not show, or that look right to someone used to other formats. */
 final class FileMistakes {
@@ -47,8 +48,8 @@ final class FileMistakes {
                 .flatMap(line -> mistake(line).stream())
                 .findFirst()
                 .or(() -> zooCfg.indexOf('\0') >= 0 ? encoding(zooCfg) : Optional.empty());
-        return cause.<Verdict>map(words ->
-                        new Verdict.Fail(fail.expected(), fail.actual() + "; " + words, fail.see(), fail.events()))
+        return cause.<Verdict>map(words -> new Verdict.Fail(
+                        fail.expected(), Message.of("{0}; {1}", fail.actual(), words), fail.see(), fail.events()))
                 .orElse(verdict);
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import quorumbook.labs.kit.Message;
 
 /**
  * A zoo.cfg as a server reads it: Java properties. What it does not say is absent.
@@ -41,8 +42,8 @@ record ZooCfg(Map<String, String> written) {
     /** Why a server finds no address for its client port: a blank of another alphabet is a part of the name for it. */
     String whyOpenToAll() {
         return value(ADDRESS).isPresent()
-                ? "a wide space after the name " + ADDRESS + " makes it another name"
-                : "the file says no " + ADDRESS;
+                ? Message.of("a wide space after the name {0} makes it another name", ADDRESS)
+                : Message.of("the file says no {0}", ADDRESS);
     }
 
     /** What stands behind each {@code server.N=}, by number. */

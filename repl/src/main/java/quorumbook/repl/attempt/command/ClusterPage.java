@@ -10,6 +10,7 @@ import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.SessionSight;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -78,8 +79,9 @@ final class ClusterPage {
         }
         page.gap().table(List.of("session", "of", "at", "watches"), rows);
         if (sight.onChildren() > 0) {
-            page.line(Span.plain("Watches on children: " + sight.onChildren()
-                    + ". ZooKeeper does not report which sessions set them."));
+            page.line(Span.plain(Texts.of(
+                    "Watches on children: {0}. ZooKeeper does not report which sessions set them.",
+                    sight.onChildren())));
         }
     }
 
@@ -104,7 +106,8 @@ final class ClusterPage {
                         List.of("partition", "replica", "role", "ISR", "log end", "high watermark"),
                         rows.subList(0, Math.min(rows.size(), MOST_REPLICAS)));
         if (rows.size() > MOST_REPLICAS) {
-            page.line(Span.faint((rows.size() - MOST_REPLICAS) + " more replicas; kafka-topics --describe lists all."));
+            page.line(Span.faint(
+                    Texts.of("{0} more replicas; kafka-topics --describe lists all.", rows.size() - MOST_REPLICAS)));
         }
     }
 

@@ -29,6 +29,7 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.SessionSight;
 import quorumbook.labs.observe.Watches;
+import quorumbook.labs.text.Texts;
 
 /**
  * All that {@code /cluster} shows, at one moment.
@@ -109,9 +110,9 @@ record ClusterSight(
             return new Topics(PartitionLook.all(attempt.bench().admin(), brokers, KAFKAS_PATIENCE), Optional.empty());
         } catch (ExecutionException | TimeoutException e) {
             String why = e instanceof TimeoutException
-                    ? "not within " + KAFKAS_PATIENCE.toSeconds() + " s"
+                    ? Texts.of("not within {0} s", KAFKAS_PATIENCE.toSeconds())
                     : "" + e.getCause();
-            return new Topics(List.of(), Optional.of("The brokers did not describe their topics: " + why + "."));
+            return new Topics(List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", why)));
         }
     }
 
@@ -122,7 +123,7 @@ record ClusterSight(
                     BrokerMetadata.of(brokers.values().iterator().next(), KAFKAS_PATIENCE);
             return new Topics(metadata.withOffsets(brokers, KAFKAS_PATIENCE), Optional.empty());
         } catch (IOException e) {
-            return new Topics(List.of(), Optional.of("The brokers did not describe their topics: " + e + "."));
+            return new Topics(List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", e)));
         }
     }
 

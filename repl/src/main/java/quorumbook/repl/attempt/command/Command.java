@@ -81,6 +81,7 @@ public enum Command {
     LEAVE("/leave", "leave the class, and stop sharing", Group.HANDING_IN, Scope.PROMPT),
     HISTORY("/history [LINE]", "show what you typed in this attempt", Group.CODE, Scope.PROMPT),
     JAVA("/java restart", "restart your JVM, keeping your definitions", Group.CODE, Scope.EVERYWHERE, Kind.SAVED),
+    LANGUAGE("/language [en|zh]", "choose the language of lessons and messages", Group.SETTINGS, Scope.PROMPT),
     HELP("/help [COMMAND]", "list the commands, or explain one: /help check", Group.READING, Scope.EVERYWHERE),
     EXIT("/exit", "leave; next time you continue here", Group.READING, Scope.EVERYWHERE);
 
@@ -90,7 +91,8 @@ public enum Command {
         SOLVING("Solving an exercise"),
         SERVERS("Servers"),
         CODE("Your code"),
-        HANDING_IN("Progress, handing in and your class");
+        HANDING_IN("Progress, handing in and your class"),
+        SETTINGS("Settings");
 
         private final String title;
 
@@ -181,7 +183,7 @@ public enum Command {
     private int generation() {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;
-            case DROP, JOBS -> 3;
+            case DROP, JOBS, LANGUAGE -> 3;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

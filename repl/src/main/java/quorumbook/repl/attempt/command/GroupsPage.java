@@ -45,7 +45,7 @@ final class GroupsPage {
     private static void write(Page.Writing page, GroupStatus group) {
         page.gap()
                 .line(
-                        Span.strong("group " + group.id()),
+                        Span.strong(Message.of("group {0}", group.id())),
                         Span.plain(Message.of(
                                 ": {0}, {1} protocol, members: {2}",
                                 group.state(), group.protocol(), group.members().size())));

@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -46,7 +48,10 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     /** The long help of a topic or command; empty if it has none. */
     public static Page text(String name) {
         try (InputStream text = HelpCommand.class.getResourceAsStream("help/" + name + ".md")) {
-            return text == null ? Page.empty() : Page.markdown(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+            return text == null
+                    ? Page.empty()
+                    : Page.markdown(
+                            Translator.current().markdown(new String(text.readAllBytes(), StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -74,7 +79,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
 
     public static Page page(Command command) {
         return Page.writing()
-                .indented(2, Span.code(command.usage()), Span.plain("  " + command.about()))
+                .indented(2, Span.code(command.usage()), Span.plain(Texts.of("  {0}", command.about())))
                 .page(text(command.word()))
                 .done();
     }

@@ -3,6 +3,7 @@ package quorumbook.repl.attempt.command;
 import java.util.List;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Tone;
 
@@ -16,7 +17,7 @@ public final class Measurements {
         return lines.isEmpty()
                 ? Page.empty()
                 : Page.writing()
-                        .verbatim(Tone.PLAIN, String.join("\n", lines))
+                        .verbatim(Tone.PLAIN, Texts.join("\n", lines))
                         .gap()
                         .done();
     }

@@ -6,6 +6,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -65,7 +66,7 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
         attempt.done(proof);
         page.indented(
                 2,
-                Span.strong(proof.node() + " " + proof.verb()),
-                Span.faint("  " + String.join("; ", proof.evidence())));
+                Span.strong(Message.of("{0} {1}", proof.node(), Message.of(proof.verb()))),
+                Span.faint(Message.of("  {0}", Texts.join("; ", proof.evidence()))));
     }
 }

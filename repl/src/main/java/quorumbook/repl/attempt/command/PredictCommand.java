@@ -2,14 +2,20 @@ package quorumbook.repl.attempt.command;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.i18n.AnswerWords;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Locks in an answer before the experiment. */
 public final class PredictCommand implements CommandHandler<AttemptSession> {
+    private static final Pattern LINE = Pattern.compile("(?m)^\\h*(/\\w+)\\h+([\\w-]+)\\h+(.+)$");
 
     @Override
     public List<String> choices(AttemptSession session, Words before) {
@@ -29,6 +35,26 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
 
         return Reply.done(Page.of(
                 Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain(".")));
+    }
+
+    /** Rewrites each prediction in the typed text with English words, so that a saved attempt runs in any language. */
+    public static String inEnglish(AttemptSession session, String typed) {
+        return LINE.matcher(typed).replaceAll(line -> {
+            if (!session.hasExercise() || !Command.in(line.group(1)).equals(Optional.of(Command.PREDICT))) {
+                return "$0";
+            }
+            Lab lab = session.lab();
+            String question = question(lab, line.group(2));
+            return "$1 $2 "
+                    + Matcher.quoteReplacement(AnswerWords.inEnglish(
+                            Translator.current(),
+                            line.group(3),
+                            answer -> lab.questions().containsKey(question)
+                                    && lab.isReadable(
+                                            session.given(),
+                                            question,
+                                            session.given().fill(answer))));
+        });
     }
 
     /** A number stands for the question at that place in the list. */
@@ -57,9 +83,9 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         session.lab().questions().forEach((id, question) -> {
             String lockedIn = session.attemptNow()
                     .flatMap(attempt -> attempt.lockedIn(id))
-                    .map(answer -> "  Locked in: " + answer)
+                    .map(answer -> Message.of("  Locked in: {0}", answer))
                     .orElse("");
-            page.indented(2, Span.code(id), Span.plain("  " + question), Span.good(lockedIn));
+            page.indented(2, Span.code(id), Span.plain(Message.of("  {0}", question)), Span.good(lockedIn));
         });
         return page.line(Span.plain("Type the question's name and your answer: "), Span.code(Command.PREDICT.usage()))
                 .done();

@@ -3,6 +3,7 @@ package quorumbook.repl.attempt.command;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.i18n.Translator;
 
 /**
  * Removes the advice that needs a prompt, for {@code check} and graded pages. Commands that belong in a submission, such as
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  */
 public final class PromptAdvice {
     private static final Pattern COMMAND = Pattern.compile("(?<![^\\s`])/([a-z]+)(?![\\w/-])");
-    private static final Pattern RESET = Pattern.compile("; [^;]*(?<!\\S)/reset [^;]*$");
+    private static final Pattern RESET = Pattern.compile("(; |；)[^;；]*(?<!\\p{Graph})/reset[ ，][^;；]*$");
 
     private PromptAdvice() {}
 
@@ -26,13 +27,15 @@ public final class PromptAdvice {
 
     /** Every run of a file starts anew, so it needs no {@code /reset}. */
     public static String actual(String text) {
-        return RESET.matcher(text).replaceFirst("");
+        return RESET.matcher(text).find()
+                ? RESET.matcher(Translator.current().text(text)).replaceFirst("")
+                : text;
     }
 
     /** A lesson's hint without the sentences that need a prompt. */
     public static String hint(String markdown) {
         return needsPrompt(markdown)
-                ? Stream.of(markdown.split("(?<=[.?!])\\s+", -1))
+                ? Stream.of(markdown.split("(?<=[.?!])\\s+|(?<=[。？！])", -1))
                         .filter(sentence -> !needsPrompt(sentence))
                         .collect(Collectors.joining(" "))
                 : markdown;

@@ -2,6 +2,7 @@ package quorumbook.repl.attempt.command;
 
 import java.util.Locale;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Span;
 
 /** What a server looks like in a word: for the status line, for {@code /cluster}. */
@@ -25,6 +26,6 @@ public final class Sights {
     }
 
     public static String word(Enum<?> name) {
-        return name.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return Texts.of(name.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 }

@@ -13,9 +13,11 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.timeline.ExampleText;
@@ -76,7 +78,7 @@ public final class Verdicts {
                 .toList();
         List<Judged> listed = new ArrayList<>(report.judged());
         if (!example.lines().isEmpty() && passed.size() > 1) {
-            page.line(Span.good("✓"), Span.plain(" %d checks pass".formatted(passed.size())));
+            page.line(Span.good("✓"), Span.plain(Message.of(" {0} checks pass", passed.size())));
             listed.removeAll(passed);
         }
         for (Judged judged : listed) {
@@ -91,13 +93,16 @@ public final class Verdicts {
                 page.indented(
                         2,
                         mark(judged.verdict()),
-                        Span.plain(" " + judged.check().claim()));
+                        Span.plain(Message.of(" {0}", judged.check().claim())));
                 shortened |= !(judged.verdict() instanceof Verdict.Pass);
             }
         }
         if (skipped > 0) {
-            page.line(Span.faint("– %d more %s skipped until the earlier ones pass"
-                    .formatted(skipped, skipped == 1 ? "check is" : "checks are")));
+            page.line(Span.faint(Message.of(
+                    skipped == 1
+                            ? "– {0} more check is skipped until the earlier ones pass"
+                            : "– {0} more checks are skipped until the earlier ones pass",
+                    skipped)));
         }
         if (shortened) {
             page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
@@ -192,7 +197,7 @@ public final class Verdicts {
     private static Page caseCount(Report report) {
         long cases = Checks.casesPassed(Evidence.of(report.history()).lastTrial());
         return report.outcome() == Verdict.Outcome.PASS && cases > 1
-                ? Page.of(Span.faint("Your program passed all %d cases that the check tried.".formatted(cases)))
+                ? Page.of(Span.faint(Message.of("Your program passed all {0} cases that the check tried.", cases)))
                 : Page.empty();
     }
 
@@ -201,28 +206,29 @@ public final class Verdicts {
         page.indented(
                 2,
                 mark(verdict),
-                Span.plain(" " + judged.check().claim() + "  "),
+                Span.plain(Message.of(" {0}  ", judged.check().claim())),
                 Span.faint(judged.check().id()));
     }
 
     private static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
         if (verdict instanceof Verdict.Fail fail) {
-            row(page, "expected", Span.plain(fail.expected()));
-            row(page, "actual", Span.bad(fail.actual()));
+            row(page, Message.of("expected"), Span.plain(fail.expected()));
+            row(page, Message.of("actual"), Span.bad(fail.actual()));
             details.rows().forEach(each -> row(page, each.label(), Span.plain(each.text())));
             if (!fail.see().isEmpty()) {
-                row(page, "see", Span.code(fail.see()));
+                row(page, Message.of("see"), Span.code(fail.see()));
             }
         } else if (verdict instanceof Verdict.Unknown unknown) {
-            row(page, "unknown", Span.warning(unknown.why()));
-            row(page, "next", Span.plain(unknown.next()));
+            row(page, Message.of("unknown"), Span.warning(unknown.why()));
+            row(page, Message.of("next"), Span.plain(unknown.next()));
         } else if (verdict instanceof Verdict.Skipped skipped) {
-            row(page, "skipped", Span.faint(skipped.why()));
+            row(page, Message.of("skipped"), Span.faint(skipped.why()));
         }
     }
 
     private static String padded(String name) {
-        return "  " + name + " ".repeat(INDENT - 2 - name.length());
+        String label = Translator.current().text(name);
+        return "  " + label + " ".repeat(Math.max(1, INDENT - 2 - Columns.of(label)));
     }
 
     private static void row(Page.Writing page, String name, Span words) {

@@ -8,6 +8,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.text.Texts;
 
 /** Finds the server that an argument of {@code zkServer.sh} means. It reads no file, so it is safe for a submission. */
 final class ZkServerNames {
@@ -39,9 +40,9 @@ final class ZkServerNames {
             return all;
         }
         return List.of(named.filter(all::contains)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "'%s' names no ZooKeeper server of this lab. Use a name (%s) or a config file such as zk1/zoo.cfg."
-                                .formatted(word, list(all)))));
+                .orElseThrow(() -> new IllegalArgumentException(Texts.of(
+                        "'{0}' names no ZooKeeper server of this lab. Use a name ({1}) or a config file such as zk1/zoo.cfg.",
+                        word, list(all)))));
     }
 
     static String list(List<NodeId> servers) {

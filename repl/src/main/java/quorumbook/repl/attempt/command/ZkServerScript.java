@@ -6,6 +6,7 @@ import java.util.Map;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ZkServerLine;
@@ -62,7 +63,7 @@ public final class ZkServerScript {
     }
 
     private List<String> control(String action, NodeId server) throws InterruptedException {
-        session.screen().show(Page.of(Span.faint("Running this as: /" + action + " " + server)));
+        session.screen().show(Page.of(Span.faint(Texts.of("Running this as: /{0} {1}", action, server))));
         runner.run(Command.find(action).orElseThrow(), server);
         return OUTPUT.getOrDefault(action, List.of());
     }
@@ -93,7 +94,8 @@ public final class ZkServerScript {
                 line.servers().size() > 1
                         ? "zkServer.sh %1$s takes one server. For several, type /%1$s %2$s %3$s"
                                 .formatted(line.action(), servers.get(0), servers.get(1))
-                        : "Which server? There are %s. For example: zkServer.sh %s zk1"
-                                .formatted(ZkServerNames.list(all), line.action()));
+                        : Texts.of(
+                                "Which server? There are {0}. For example: zkServer.sh {1} zk1",
+                                ZkServerNames.list(all), line.action()));
     }
 }

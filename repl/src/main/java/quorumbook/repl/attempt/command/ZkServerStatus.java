@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.text.Texts;
 
 /**
  * The output of {@code zkServer.sh status}. Like the real script it sends {@code srvr}, which opens no session and so
@@ -73,13 +74,14 @@ record ZkServerStatus(List<String> lines, List<String> notes) {
         }
         return switch (condition) {
             case STOPPED -> Optional.empty();
-            case DIED -> Optional.of(server + " has exited by itself. /logs " + server + " shows why.");
-            case PAUSED -> Optional.of(server + " is paused, so it cannot answer.");
+            case DIED -> Optional.of(Texts.of("{0} has exited by itself. /logs {1} shows why.", server, server));
+            case PAUSED -> Optional.of(Texts.of("{0} is paused, so it cannot answer.", server));
             case RUNNING, ISOLATED ->
-                Optional.of(server
-                        + (answer.isPresent()
-                                ? " is running, but does not serve: it is starting, or has no quorum."
-                                : " is running, but it has not answered. It may still be starting."));
+                Optional.of(Texts.of(
+                        answer.isPresent()
+                                ? "{0} is running, but does not serve: it is starting, or has no quorum."
+                                : "{0} is running, but it has not answered. It may still be starting.",
+                        server));
         };
     }
 }

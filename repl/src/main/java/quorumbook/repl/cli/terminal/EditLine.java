@@ -16,6 +16,8 @@ import org.jline.reader.Reference;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.NonBlockingReader;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Page;
@@ -202,7 +204,7 @@ final class EditLine extends ScreenLine {
         Page.Writing page = Page.writing();
         suggestions.forEach(suggestion -> page.line(
                 Span.code(suggestion.text()),
-                Span.faint(suggestion.about().isEmpty() ? "" : "  " + suggestion.about())));
+                Span.faint(suggestion.about().isEmpty() ? "" : Texts.of("  {0}", suggestion.about()))));
         above.accept(page.done());
         return true;
     }
@@ -216,8 +218,8 @@ final class EditLine extends ScreenLine {
                 .map(suggestion -> new Candidate(
                         line.whole(suggestion),
                         suggestion.text(),
-                        emptyToNone(suggestion.group()),
-                        emptyToNone(suggestion.about()),
+                        emptyToNone(Translator.current().text(suggestion.group())),
+                        emptyToNone(Translator.current().text(suggestion.about())),
                         null,
                         null,
                         suggestion.finished()))

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jline.terminal.Terminal;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
@@ -51,9 +52,9 @@ final class Following {
         for (String row : rows.subList(0, room)) {
             screen.append(row).append("\u001b[K\r\n");
         }
-        String left = room < rows.size() ? (rows.size() - room) + " more rows. " : "";
-        String hint = Columns.cut(left + "Any key ends this.", columns(), "");
-        screen.append("\u001b[J\u001b[").append(height).append(";1H").append(look.words(hint));
+        String left = room < rows.size() ? Texts.of("{0} more rows. ", rows.size() - room) : "";
+        String hint = Columns.cut(look.words(Texts.of("{0}Any key ends this.", left)), columns(), "");
+        screen.append("\u001b[J\u001b[").append(height).append(";1H").append(hint);
         write(screen.toString());
     }
 

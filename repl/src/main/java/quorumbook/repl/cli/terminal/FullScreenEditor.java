@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import org.jline.builtins.Nano;
 import org.jline.terminal.Terminal;
+import quorumbook.labs.text.Texts;
 
 /** JLine's nano on a text of ours; it only knows files. */
 record FullScreenEditor(Terminal terminal) {
@@ -33,7 +34,7 @@ record FullScreenEditor(Terminal terminal) {
                 Files.deleteIfExists(folder);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot edit " + name + ": " + e.getMessage(), e);
+            throw new UncheckedIOException(Texts.of("Cannot edit {0}: {1}", name, e.getMessage()), e);
         }
     }
 }

@@ -8,6 +8,7 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
@@ -128,7 +129,7 @@ public final class InteractivePrompt {
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(InteractivePrompt.class).debug("a turn failed", e);
             screen.show(Page.of(
-                    Span.bad("the workbook itself failed: " + e),
+                    Span.bad(Texts.of("the workbook itself failed: {0}", e)),
                     Span.plain(". This is our fault and not yours; /reset brings the lab back to its beginning.")));
             return Turn.FAILED;
         }

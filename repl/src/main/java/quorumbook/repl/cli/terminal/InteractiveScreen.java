@@ -12,6 +12,7 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -232,7 +233,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             terminal.setAttributes(attributesBefore);
             terminal.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("the terminal cannot be given back: " + e.getMessage(), e);
+            throw new UncheckedIOException(Texts.of("the terminal cannot be given back: {0}", e.getMessage()), e);
         }
     }
 }

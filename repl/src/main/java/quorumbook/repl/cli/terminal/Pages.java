@@ -2,6 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import java.util.List;
 import org.jline.terminal.Terminal;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Look;
 
 /** Shows rows that are more than the window holds one window at a time, as the reader asks for them. */
@@ -61,7 +62,7 @@ final class Pages {
         while (shown < rows.size()) {
             int left = rows.size() - shown;
             Pager.Turn turn = ticking.during(
-                    new Question(flow, look.words("-- " + left + " more: Space, Enter, q --")), pager::turn);
+                    new Question(flow, look.words(Texts.of("-- {0} more: Space, Enter, q --", left))), pager::turn);
             if (turn == Pager.Turn.ENOUGH) {
                 outlet.print(List.of(look.words("…")));
                 return;

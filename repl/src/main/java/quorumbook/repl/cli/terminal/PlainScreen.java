@@ -2,6 +2,8 @@ package quorumbook.repl.cli.terminal;
 
 import java.io.PrintStream;
 import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.look.Harmless;
@@ -67,7 +69,8 @@ public final class PlainScreen implements Screen {
     public synchronized void busy(String phase) {
         if (!phase.equals(this.phase)) {
             this.phase = phase;
-            errAtLineStart = print(err, (errAtLineStart ? "" : "\n") + phase + " ...\n", true);
+            errAtLineStart = print(
+                    err, (errAtLineStart ? "" : "\n") + Translator.current().text(phase) + " ...\n", true);
         }
     }
 

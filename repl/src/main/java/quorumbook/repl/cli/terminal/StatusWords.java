@@ -2,6 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Look;
@@ -16,9 +17,9 @@ final class StatusWords {
         List<Span> spans = new ArrayList<>();
         spans.add(Span.title(status.lesson()));
         if (!phase.isEmpty()) {
-            spans.add(Span.warning("  " + phase));
+            spans.add(Span.warning(Texts.of("  {0}", phase)));
         }
-        servers(status).forEach(server -> spans.add(new Span(server.tone(), "  " + server.text())));
+        servers(status).forEach(server -> spans.add(new Span(server.tone(), Texts.of("  {0}", server.text()))));
         return Row.of(spans, look).cut(columns, look.words("…")).painted(look.colours());
     }
 

@@ -11,6 +11,7 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Look;
@@ -249,7 +250,7 @@ final class Ticking implements AutoCloseable {
         if (!repaints) {
             if (!current.words().equals(announced)) {
                 flow.freshLine();
-                flow.write(look.words(current.words() + " …") + "\n");
+                flow.write(look.words(Texts.of("{0} …", current.words())) + "\n");
             }
         } else {
             String spin = look.signs() == Look.Signs.GLYPHS ? SPINNER.charAt(turns++ % SPINNER.length()) + " " : "";

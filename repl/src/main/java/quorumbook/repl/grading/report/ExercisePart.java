@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.rubric.Scored;
@@ -46,6 +47,12 @@ public final class ExercisePart {
         return scored;
     }
 
+    public List<CheckResult> checks() {
+        return result.checks().stream()
+                .map(check -> stored.translatable().getOrDefault(check, check))
+                .toList();
+    }
+
     public Optional<String> submission() {
         return stored.submission();
     }
@@ -74,12 +81,18 @@ public final class ExercisePart {
     public String about() {
         String submitted = result.submitted().isEmpty()
                 ? ""
-                : "Submission "
-                        + Plain.cut(result.submitted(), 12)
-                                .substring(0, Math.min(12, result.submitted().length())) + ", judged in "
-                        + seconds(result.took()) + ". ";
-        return submitted + "Seed " + result.seed() + ", attempt " + result.attempt() + "."
-                + (result.again() ? " This is the second run: nobody could tell after the first." : "");
+                : Texts.of(
+                        "Submission {0}, judged in {1}. ",
+                        Plain.cut(result.submitted(), 12)
+                                .substring(0, Math.min(12, result.submitted().length())),
+                        seconds(result.took()));
+        return Texts.of(
+                result.again()
+                        ? "{0}Seed {1}, attempt {2}. This is the second run: nobody could tell after the first."
+                        : "{0}Seed {1}, attempt {2}.",
+                submitted,
+                result.seed(),
+                result.attempt());
     }
 
     private static String seconds(Duration time) {
@@ -89,7 +102,7 @@ public final class ExercisePart {
     private Timeline timeline(History history) {
         return Timeline.of(
                         history,
-                        result.checks().stream()
+                        checks().stream()
                                 .map(check -> new Break(check.claim(), events(check, history)))
                                 .filter(each -> !each.events().isEmpty())
                                 .toList())
@@ -129,7 +142,7 @@ public final class ExercisePart {
     }
 
     public HtmlTimeline drawing() {
-        return new HtmlTimeline(timeline.orElseThrow(), prefix, "The attempt at " + result.exercise());
+        return new HtmlTimeline(timeline.orElseThrow(), prefix, Texts.of("The attempt at {0}", result.exercise()));
     }
 
     public String output() {

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.report;
 
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 
 /** What somebody's program has printed, without what it would have done to a terminal. */
 public final class Plain {
@@ -28,7 +29,7 @@ public final class Plain {
             return text;
         }
         int end = Character.isHighSurrogate(text.charAt(most - 1)) ? most - 1 : most;
-        return text.substring(0, end) + " … (" + (text.length() - end) + " characters left out)";
+        return Texts.of("{0} … ({1} characters left out)", text.substring(0, end), text.length() - end);
     }
 
     /** Cuts a claim, a piece of evidence or a remark. */

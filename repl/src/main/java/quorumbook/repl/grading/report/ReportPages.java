@@ -14,6 +14,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.i18n.Translator;
 
 /** Writes the report of a class: {@code index.html}, and a page for each learner in {@code learners}. */
 public final class ReportPages {
@@ -74,8 +75,10 @@ public final class ReportPages {
             throws IOException {
         Gradebook book = new Gradebook(results, info);
         List<Path> files = new ArrayList<>();
-        files.add(
-                AtomicFiles.write(out.resolve(INDEX), Document.render("report/index.jte", new ClassPage(book, known))));
+        try (Translator.Scope ignored = Translator.ENGLISH.selectForThread()) {
+            files.add(AtomicFiles.write(
+                    out.resolve(INDEX), Document.render("report/index.jte", new ClassPage(book, known))));
+        }
         for (String learner : book.learners()) {
             String page = Document.render("report/learner.jte", new LearnerPage(book, learner, stored));
             files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(file(learner)), page));

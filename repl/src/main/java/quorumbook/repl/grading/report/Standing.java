@@ -1,12 +1,13 @@
 package quorumbook.repl.grading.report;
 
 import java.util.Locale;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.Outcome;
 
 /** How an exercise stands with a learner, by sign, word and colour: nobody needs to tell the colours apart. */
 public enum Standing {
-    PASS("✓", "pass", "all claims hold"),
-    FAIL("✗", "fail", "a claim does not hold"),
+    PASS("✓", Texts.of("pass"), "all claims hold"),
+    FAIL("✗", Texts.of("fail"), "a claim does not hold"),
     UNKNOWN("?", "unknown", "we could not tell: for a person to look at, never charged to the learner"),
     SKIPPED("–", "skipped", "not judged: nothing that could be run was handed in"),
     ABSENT("·", "none", "no result");

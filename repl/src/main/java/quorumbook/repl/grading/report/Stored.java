@@ -1,9 +1,20 @@
 package quorumbook.repl.grading.report;
 
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.history.History;
+import quorumbook.repl.grading.result.CheckResult;
 
-/** What a learner's page shows from the receipt of a result. */
-public record Stored(Optional<History> history, Optional<String> submission) {
+/**
+ * What a learner's page shows from the receipt of a result.
+ *
+ * @param translatable for a stored check, the same one with texts that have their templates
+ */
+public record Stored(
+        Optional<History> history, Optional<String> submission, Map<CheckResult, CheckResult> translatable) {
     public static final Stored NOTHING = new Stored(Optional.empty(), Optional.empty());
+
+    public Stored(Optional<History> history, Optional<String> submission) {
+        this(history, submission, Map.of());
+    }
 }

@@ -2,6 +2,7 @@ package quorumbook.repl.grading.rubric;
 
 import java.math.BigDecimal;
 import java.util.List;
+import quorumbook.labs.text.Texts;
 
 /**
  * The points of one result, or the total of several. While a part is open, no text shows a plain number, which a reader
@@ -36,9 +37,9 @@ public record Score(BigDecimal earned, BigDecimal max, BigDecimal open, boolean 
     }
 
     public String sentence() {
-        String points = earned.toPlainString() + " of " + max.toPlainString() + " points";
-        String stillOpen = open.signum() > 0 ? ", " + open.toPlainString() + " open" : "";
-        return isForAPerson ? points + " so far" + stillOpen + ": a person has to look" : points;
+        String points = Texts.of("{0} of {1} points", earned.toPlainString(), max.toPlainString());
+        String stillOpen = open.signum() > 0 ? Texts.of(", {0} open", open.toPlainString()) : "";
+        return isForAPerson ? Texts.of("{0} so far{1}: a person has to look", points, stillOpen) : points;
     }
 
     /** Without zeros at its end. */

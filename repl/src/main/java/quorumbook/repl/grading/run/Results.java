@@ -3,13 +3,16 @@ package quorumbook.repl.grading.run;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.history.History;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
@@ -125,6 +128,23 @@ public final class Results {
                 checks,
                 output,
                 again);
+    }
+
+    /**
+     * A stored result has lost its templates, so this judges its history again. Each check maps to itself with a translated hint.
+     * A stored check that says anything else is not among the keys, and is shown as it was stored.
+     */
+    public static Map<CheckResult, CheckResult> translatable(Book book, LessonId exercise, History history) {
+        Optional<Lab> lab = book.lab(exercise);
+        if (book.translator().isEnglish() || lab.isEmpty()) {
+            return Map.of();
+        }
+        Lesson english = book.lesson(exercise).filledWith(history.given().values());
+        Lesson translated = book.translator()
+                .lesson(book.lesson(exercise))
+                .filledWith(history.given().values());
+        return Report.of(lab.get(), history).judged().stream()
+                .collect(Collectors.toMap(each -> check(each, english), each -> check(each, translated)));
     }
 
     private static CheckResult check(Judged judged, Lesson lesson) {

@@ -5,6 +5,8 @@ import gg.jte.TemplateEngine;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import quorumbook.repl.i18n.Translator;
 
 /** Renders the templates in {@code src/main/jte}, which escape every value for its place in the HTML. */
 public final class Templates {
@@ -15,19 +17,51 @@ public final class Templates {
     /** Renders a template that has one parameter. */
     public static String render(String template, Object model) {
         StringOutput output = new StringOutput();
-        ENGINE.render(template, model, output);
+        ENGINE.render(template, model, new TranslatingOutput(output));
         return output.toString();
     }
 
     /** @param escape replaces jte's escaping, so its result must be safe in an element and in a quoted attribute */
     public static String render(String template, Object model, UnaryOperator<String> escape) {
         StringOutput output = new StringOutput();
-        ENGINE.render(template, model, new OwaspHtmlTemplateOutput(output) {
+        ENGINE.render(template, model, new TranslatingOutput(output) {
             @Override
-            public void writeUserContent(String value) {
+            void writeEscaped(String value) {
                 writeContent(escape.apply(value));
             }
         });
         return output.toString();
+    }
+
+    /** Translates the values that a person reads, and leaves class names, ids and links alone. */
+    private static class TranslatingOutput extends OwaspHtmlTemplateOutput {
+        private boolean isText = true;
+        private boolean isCode;
+
+        TranslatingOutput(StringOutput output) {
+            super(output);
+        }
+
+        @Override
+        public void setContext(@Nullable String tag, @Nullable String attribute) {
+            super.setContext(tag, attribute);
+            isCode = "code".equals(tag);
+            isText = attribute == null
+                    || attribute.equals("title")
+                    || attribute.equals("aria-label")
+                    || attribute.startsWith("data-text-");
+        }
+
+        @Override
+        public void writeUserContent(@Nullable String value) {
+            if (value != null) {
+                Translator translator = isText ? Translator.current() : Translator.ENGLISH;
+                writeEscaped(isCode ? translator.value(value) : translator.text(value));
+            }
+        }
+
+        void writeEscaped(String value) {
+            super.writeUserContent(value);
+        }
     }
 }

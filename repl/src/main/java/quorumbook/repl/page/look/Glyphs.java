@@ -1,5 +1,8 @@
 package quorumbook.repl.page.look;
 
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Translator;
+
 /** What each sign that we draw is called where it cannot be drawn, or is to be heard. */
 final class Glyphs {
     private Glyphs() {}
@@ -21,9 +24,9 @@ final class Glyphs {
 
     private static void append(StringBuilder words, int c) {
         switch (c) {
-            case '✓', '✔' -> words.append("pass:");
-            case '✗', '✘' -> words.append("fail:");
-            case '⚠' -> words.append("warning:");
+            case '✓', '✔' -> words.append(Translator.current().text(Texts.of("pass:")));
+            case '✗', '✘' -> words.append(Translator.current().text(Texts.of("fail:")));
+            case '⚠' -> words.append(Translator.current().text(Texts.of("warning:")));
             case '●' -> words.append("up");
             case '○' -> words.append("down");
             case '◐', '⏸', '‖' -> words.append("paused");

@@ -2,6 +2,7 @@ package quorumbook.repl.page.look;
 
 import java.util.Locale;
 import java.util.Map;
+import quorumbook.repl.i18n.Translator;
 
 /** What this screen and this person can take; decided once from the environment. */
 public record Look(Colours colours, Signs signs, Motion motion) {
@@ -40,14 +41,14 @@ public record Look(Colours colours, Signs signs, Motion motion) {
         return new Look(Colours.OFF, Signs.GLYPHS, Motion.APPENDS);
     }
 
-    /** Obeys NO_COLOR, TERM=dumb, ACCESSIBLE and what the locale can write. */
+    /** Obeys NO_COLOR, TERM=dumb, ACCESSIBLE, QUORUMBOOK_ASCII and what the locale can write. */
     public static Look of(Map<String, String> environment, Output output) {
         boolean terminal = output == Output.TERMINAL && !"dumb".equals(environment.get("TERM"));
         boolean accessible = isSet(environment, "ACCESSIBLE");
         boolean colours = terminal && environment.getOrDefault("NO_COLOR", "").isEmpty();
         return new Look(
                 colours ? Colours.ON : Colours.OFF,
-                accessible || !writesUnicode() ? Signs.WORDS : Signs.GLYPHS,
+                accessible || isSet(environment, "QUORUMBOOK_ASCII") || !writesUnicode() ? Signs.WORDS : Signs.GLYPHS,
                 accessible || !terminal ? Motion.APPENDS : Motion.REPAINTS);
     }
 
@@ -58,7 +59,8 @@ public record Look(Colours colours, Signs signs, Motion motion) {
 
     /** The text as it can be shown here. */
     public String words(String text) {
-        return signs == Signs.WORDS ? Glyphs.inWords(text) : text;
+        String translated = Translator.current().value(text);
+        return signs == Signs.WORDS ? Glyphs.inWords(translated) : translated;
     }
 
     private static boolean isSet(Map<String, String> environment, String name) {

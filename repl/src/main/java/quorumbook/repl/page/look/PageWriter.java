@@ -3,8 +3,10 @@ package quorumbook.repl.page.look;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
+import quorumbook.repl.page.Span;
 
 /** Sets pages: rows for a width, where prose is wrapped and what a program printed is left alone. */
 public final class PageWriter {
@@ -35,11 +37,12 @@ public final class PageWriter {
             return Wrapping.rows(runs, prose, line.indent());
         }
         if (part instanceof Part.Markdown markdown) {
-            return new MarkdownRows(look).rows(markdown.source(), prose);
+            return new MarkdownRows(look).rows(Translator.current().value(markdown.source()), prose);
         }
         if (part instanceof Part.Verbatim verbatim) {
             Ink ink = Ink.of(verbatim.tone());
-            return verbatim.text()
+            return Translator.current()
+                    .value(verbatim.text())
                     .stripTrailing()
                     .lines()
                     .map(line -> line.isEmpty() ? Row.EMPTY : Row.of(ink, look.words(Harmless.inLine(line))))
@@ -56,7 +59,7 @@ public final class PageWriter {
 
     private Grid grid(Part.Table table) {
         List<List<Run>> header = table.header().stream()
-                .map(cell -> List.of(new Run(Ink.STRONG, look.words(Harmless.inLine(cell)))))
+                .map(cell -> List.of(Run.of(Span.strong(cell), look)))
                 .toList();
         List<List<List<Run>>> rows = table.rows().stream()
                 .map(row ->

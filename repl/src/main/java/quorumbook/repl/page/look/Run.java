@@ -1,6 +1,8 @@
 package quorumbook.repl.page.look;
 
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
 
 /** Text in one ink. */
 public record Run(Ink ink, String text) {
@@ -9,6 +11,8 @@ public record Run(Ink ink, String text) {
     }
 
     static Run of(Span span, Look look) {
-        return new Run(Ink.of(span.tone()), look.words(Harmless.inLine(span.text())));
+        Translator translator = Translator.current();
+        String text = span.tone() == Tone.CODE ? translator.value(span.text()) : translator.text(span.text());
+        return new Run(Ink.of(span.tone()), look.words(Harmless.inLine(text)));
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 final class Wrapping {
     private static final int NARROWEST = 4;
     private static final int JOINER = 0x200d;
-    private static final String CLOSING = "，。、；：？！）」』】》〉”’…～,.;:?!)]}%";
+    private static final String CLOSING = "，。、；：？！）」』】》〉”’…～·,.;:?!)]}%";
     private static final String OPENING = "（「『【《〈“‘([{";
 
     private final int[] points;

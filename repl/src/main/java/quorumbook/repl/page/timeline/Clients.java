@@ -63,23 +63,27 @@ final class Clients {
 
     private Optional<Mark> mark(Event event) {
         if (event instanceof Event.Invoked invoked) {
-            String words = invoked.client() + " asks: " + invoked.request();
+            String words = Message.of("{0} asks: {1}", invoked.client(), invoked.request());
             return Optional.of(Mark.of(Lane.client(invoked.client()), Sign.ASKS, words));
         }
         if (event instanceof Event.Ended ended) {
             return Optional.of(ended(ended));
         }
         if (event instanceof Event.SessionOpened opened) {
-            String words = "you opened session 0x" + Long.toHexString(opened.session());
+            String words = Message.of("you opened session 0x{0}", Long.toHexString(opened.session()));
             return Optional.of(Mark.of(Lane.LEARNER, Sign.SESSION, words));
         }
         if (event instanceof Event.SessionEnded ended) {
-            String words = "your session 0x" + Long.toHexString(ended.session())
-                    + (ended.expired() ? " expired" : " was closed") + ", zxid " + ended.zxid();
+            String words = Message.of(
+                    ended.expired()
+                            ? "your session 0x{0} expired, zxid {1}"
+                            : "your session 0x{0} was closed, zxid {1}",
+                    Long.toHexString(ended.session()),
+                    ended.zxid());
             return Optional.of(Mark.of(Lane.LEARNER, Sign.GONE, words));
         }
         if (event instanceof Event.Predicted predicted) {
-            String words = "you locked in an answer: " + predicted.question() + " = " + predicted.answer();
+            String words = Message.of("you locked in an answer: {0} = {1}", predicted.question(), predicted.answer());
             return Optional.of(Mark.of(Lane.LEARNER, Sign.SEALED, words));
         }
         return ofWorker(event).or(() -> holding(event)).or(() -> SearchMarks.of(event));
@@ -108,16 +112,20 @@ final class Clients {
             return Optional.of(Mark.of(
                     Lane.client(report.worker()),
                     Sign.USED,
-                    "%s reported %s %s"
-                            .formatted(report.worker(), report.what(), report.value())
+                    Message.of(
+                                    report.value().isEmpty() ? "{0} reported {1}" : "{0} reported {1} {2}",
+                                    report.worker(),
+                                    report.what(),
+                                    report.value())
                             .strip()));
         }
         if (event instanceof Event.Called call) {
-            String words = "%s: %s %s %s"
-                    .formatted(
+            String words = Message.of(
+                            call.value().isEmpty() ? "{0}: {1} {2}" : "{0}: {1} {2} {3}",
                             call.worker(),
                             call.method(),
-                            call.end().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                            Message.of(
+                                    call.end().name().toLowerCase(Locale.ROOT).replace('_', ' ')),
                             call.value())
                     .strip();
             return Optional.of(Mark.of(
@@ -127,9 +135,10 @@ final class Clients {
         }
         if (event instanceof Event.Awaited wait) {
             String words = wait.actual().equals(wait.expected())
-                    ? "%s: %s is %s".formatted(wait.worker(), wait.subject(), wait.actual())
-                    : "%s: %s is %s, and not %s"
-                            .formatted(wait.worker(), wait.subject(), wait.actual(), wait.expected());
+                    ? Message.of("{0}: {1} is {2}", wait.worker(), Message.of(wait.subject()), wait.actual())
+                    : Message.of(
+                            "{0}: {1} is {2}, and not {3}",
+                            wait.worker(), Message.of(wait.subject()), wait.actual(), wait.expected());
             return Optional.of(Mark.of(
                     Lane.client(wait.worker()),
                     wait.actual().equals(wait.expected()) ? Sign.SEEN : Sign.REFUSED,
@@ -141,47 +150,52 @@ final class Clients {
     private Mark ended(Event.Ended ended) {
         Event.Invoked invoked = begun.get(ended.operation());
         if (invoked == null) {
-            return Mark.of(Lane.WORKBOOK, Sign.UNKNOWN, "operation " + ended.operation() + " ended and never began");
+            return Mark.of(
+                    Lane.WORKBOOK, Sign.UNKNOWN, Message.of("operation {0} ended and never began", ended.operation()));
         }
         Lane lane = Lane.client(invoked.client());
-        String words = invoked.client() + ": " + invoked.request();
+        String words = Message.of("{0}: {1}", invoked.client(), invoked.request());
         if (ended.outcome() instanceof Outcome.Ok ok) {
             String where = ok.position().map(Clients::words).orElse("");
-            return Mark.of(lane, Sign.ACKNOWLEDGED, words + " acknowledged" + where);
+            return Mark.of(lane, Sign.ACKNOWLEDGED, Message.of("{0} acknowledged{1}", words, where));
         }
         return ended.outcome() instanceof Outcome.Failed failed
-                ? Mark.of(lane, Sign.REFUSED, words + " refused (" + failed.error() + ")")
+                ? Mark.of(lane, Sign.REFUSED, Message.of("{0} refused ({1})", words, failed.error()))
                 : Mark.of(
                         lane,
                         Sign.UNKNOWN,
-                        words + ", outcome unknown (" + ((Outcome.Unknown) ended.outcome()).error() + ")");
+                        Message.of("{0}, outcome unknown ({1})", words, ((Outcome.Unknown) ended.outcome()).error()));
     }
 
     private static String words(Position position) {
         return position.log().equals(Position.ENSEMBLE)
-                ? ", zxid 0x" + Long.toHexString(position.at())
-                : ", offset " + position.at() + " of " + position.log();
+                ? Message.of(", zxid 0x{0}", Long.toHexString(position.at()))
+                : Message.of(", offset {0} of {1}", position.at(), position.log());
     }
 
     private Optional<Mark> holding(Event event) {
         if (event instanceof Event.Queued queued) {
-            String words = queued.client() + " waits for " + queued.resource() + " in place " + queued.place();
+            String words =
+                    Message.of("{0} waits for {1} in place {2}", queued.client(), queued.resource(), queued.place());
             return Optional.of(turned(queued.client(), State.WAITS, Sign.WAITS, words));
         }
         if (event instanceof Event.Acquired acquired) {
-            String words = acquired.client() + " acquired " + acquired.resource();
+            String words = Message.of("{0} acquired {1}", acquired.client(), acquired.resource());
             return Optional.of(turned(acquired.client(), State.HOLDS, Sign.ACQUIRED, words));
         }
         if (event instanceof Event.Released released) {
-            String words = released.client() + " released " + released.resource();
+            String words = Message.of("{0} released {1}", released.client(), released.resource());
             return Optional.of(turned(released.client(), State.IS_THERE, Sign.RELEASED, words));
         }
         if (event instanceof Event.Gone gone) {
-            return Optional.of(turned(gone.client(), State.GONE, Sign.GONE, gone.client() + " is gone: " + gone.why()));
+            return Optional.of(turned(
+                    gone.client(), State.GONE, Sign.GONE, Message.of("{0} is gone: {1}", gone.client(), gone.why())));
         }
         return event instanceof Event.Used used
-                ? Optional.of(
-                        Mark.of(Lane.client(used.client()), Sign.USED, used.client() + " used " + used.resource()))
+                ? Optional.of(Mark.of(
+                        Lane.client(used.client()),
+                        Sign.USED,
+                        Message.of("{0} used {1}", used.client(), used.resource())))
                 : Optional.empty();
     }
 

@@ -11,6 +11,8 @@ import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.look.Columns;
 
 /** Lays a search's failing case out in columns, one line for each step. */
 public record ExampleText(List<Line> lines) {
@@ -106,27 +108,28 @@ public record ExampleText(List<Line> lines) {
             case PROGRAM -> indent + worker + brief(step.text());
             case SCENARIO -> indent + "... " + brief(step.text());
             case DISTURBANCE -> "  !  ... " + brief(step.text());
-            case GAP -> indent + step.text();
+            case GAP -> indent + brief(step.text());
         };
     }
 
     private static int widest(Stream<String> texts) {
-        return texts.mapToInt(text -> brief(text).length()).max().orElse(0);
+        return texts.mapToInt(text -> Columns.of(brief(text))).max().orElse(0);
     }
 
     private static String column(String text, int width) {
         String shown = cut(brief(text), width - 2);
-        return shown + " ".repeat(width - shown.length());
+        return shown + " ".repeat(width - Columns.of(shown));
     }
 
     private static String brief(String text) {
-        return LONG_ID.matcher(CASE_SUFFIX.matcher(text).replaceAll(""))
+        return LONG_ID.matcher(
+                        CASE_SUFFIX.matcher(Translator.current().value(text)).replaceAll(""))
                 .replaceAll("…")
                 .replaceAll("[\\p{Cc}\\p{Cf}]", " ");
     }
 
     private static String cut(String text, int width) {
-        return text.length() <= width ? text : text.substring(0, width - 1) + "…";
+        return Columns.cut(text, width, "…");
     }
 
     public String text() {

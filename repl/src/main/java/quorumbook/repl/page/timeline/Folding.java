@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.text.Texts;
 
 /** Puts operations that were acknowledged one after the other into one moment, and numbers the moments anew. */
 final class Folding {
@@ -78,6 +79,6 @@ final class Folding {
                 .flatMap(moment -> moment.marks().stream())
                 .filter(mark -> mark.lane().equals(last.lane()))
                 .count();
-        return count == 1 ? last.words() : count + " operations acknowledged, the last: " + last.words();
+        return count == 1 ? last.words() : Texts.of("{0} operations acknowledged, the last: {1}", count, last.words());
     }
 }

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 
 /** The model of the templates in {@code jte/timeline}, for a page of its own or one that holds several timelines. */
 public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
@@ -28,7 +28,7 @@ public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
         try (InputStream css = HtmlTimeline.class.getResourceAsStream(name)) {
             return new String(Objects.requireNonNull(css).readAllBytes(), UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read", e);
+            throw new UncheckedIOException(Texts.of("{0} cannot be read", name), e);
         }
     }
 
@@ -38,9 +38,13 @@ public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
         String length = count == 0
                 ? "0 s"
                 : LanePage.seconds(timeline.since(timeline.moments().get(count - 1)));
-        return count + (count == 1 ? " moment" : " moments") + " in " + length + ", from "
-                + timeline.begin().truncatedTo(ChronoUnit.SECONDS)
-                + ". The picture has the key moments, and the list below it has all.";
+        return Texts.of(
+                count == 1
+                        ? "{0} moment in {1}, from {2}. The picture has the key moments, and the list below it has all."
+                        : "{0} moments in {1}, from {2}. The picture has the key moments, and the list below it has all.",
+                count,
+                length,
+                timeline.begin().truncatedTo(ChronoUnit.SECONDS));
     }
 
     public String time(int number) {
@@ -51,6 +55,6 @@ public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
         return moment.marks().stream()
                 .map(mark -> mark.lane().name())
                 .distinct()
-                .collect(Collectors.joining(", "));
+                .collect(Texts.joining(", "));
     }
 }

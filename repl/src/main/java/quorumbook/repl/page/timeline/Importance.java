@@ -1,30 +1,32 @@
 package quorumbook.repl.page.timeline;
 
+import quorumbook.labs.text.Texts;
+
 /** The kinds of rows in a summary, most important first. A summary that lacks room drops the last kinds. */
 enum Importance {
-    FIRST_BREAK("failed check", "failed checks"),
-    SERVER_ACTION("server stop or start", "server stops and starts"),
-    LEADER("new leader", "new leaders"),
-    FURTHER_BREAK("further failure", "further failures"),
-    PREDICTION("prediction", "predictions"),
-    ACQUISITION("lock acquisition", "lock acquisitions"),
-    FAULT("fault", "faults"),
+    FIRST_BREAK("{0} failed check", "{0} failed checks"),
+    SERVER_ACTION("{0} server stop or start", "{0} server stops and starts"),
+    LEADER("{0} new leader", "{0} new leaders"),
+    FURTHER_BREAK("{0} further failure", "{0} further failures"),
+    PREDICTION("{0} prediction", "{0} predictions"),
+    ACQUISITION("{0} lock acquisition", "{0} lock acquisitions"),
+    FAULT("{0} fault", "{0} faults"),
     /** A server's first vote in the last election. It shows the epoch and zxid that the server itself has. */
-    OPENING_VOTE("vote", "votes"),
-    CHANGED_VOTE("vote", "votes"),
-    PHASE("phase", "phases"),
-    TYPED("typed line", "typed lines"),
-    DATA_LOSS("loss of records", "losses of records"),
+    OPENING_VOTE("{0} vote", "{0} votes"),
+    CHANGED_VOTE("{0} vote", "{0} votes"),
+    PHASE("{0} phase", "{0} phases"),
+    TYPED("{0} typed line", "{0} typed lines"),
+    DATA_LOSS("{0} loss of records", "{0} losses of records"),
     /** A client died or got an error. */
-    CLIENT_FAILURE("client event", "client events"),
-    OPERATIONS("operation", "operations"),
-    DATA("data event", "data events"),
-    CLIENT("client event", "client events"),
-    HEALED("healed fault", "healed faults"),
-    EARLIER_VOTE("vote", "votes"),
-    ROLE("role change", "role changes"),
+    CLIENT_FAILURE("{0} client event", "{0} client events"),
+    OPERATIONS("{0} operation", "{0} operations"),
+    DATA("{0} data event", "{0} data events"),
+    CLIENT("{0} client event", "{0} client events"),
+    HEALED("{0} healed fault", "{0} healed faults"),
+    EARLIER_VOTE("{0} vote", "{0} votes"),
+    ROLE("{0} role change", "{0} role changes"),
     /** Notes of a trial, requests whose outcome has its own row, and commands whose effect has its own row. */
-    DETAIL("detail", "details");
+    DETAIL("{0} detail", "{0} details");
 
     private final String singular;
     private final String plural;
@@ -40,7 +42,7 @@ enum Importance {
     }
 
     String counted(int count) {
-        return count + " " + (count == 1 ? singular : plural);
+        return Texts.of(count == 1 ? singular : plural, count);
     }
 
     boolean isAtLeast(Importance other) {

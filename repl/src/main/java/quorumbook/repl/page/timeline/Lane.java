@@ -2,21 +2,22 @@ package quorumbook.repl.page.timeline;
 
 import java.util.Comparator;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
 
 /** Whose doings stand below each other. Servers come first, in the order of their numbers, then who asked them. */
 public record Lane(Kind kind, String name) implements Comparable<Lane> {
-    static final Lane LEARNER = new Lane(Kind.LEARNER, "you");
-    static final Lane WORKBOOK = new Lane(Kind.WORKBOOK, "workbook");
-    static final Lane TREE = new Lane(Kind.DATA, "znodes");
+    static final Lane LEARNER = new Lane(Kind.LEARNER, Texts.of("you"));
+    static final Lane WORKBOOK = new Lane(Kind.WORKBOOK, Texts.of("workbook"));
+    static final Lane TREE = new Lane(Kind.DATA, Texts.of("znodes"));
 
     private static final Comparator<Lane> ORDER =
             Comparator.comparing(Lane::kind).thenComparing(Lane::place).thenComparing(Lane::name);
 
     /** What stands behind a lane. */
     public enum Kind {
-        SERVER("server"),
-        DATA("data"),
-        CLIENT("client"),
+        SERVER(Texts.of("server")),
+        DATA(Texts.of("data")),
+        CLIENT(Texts.of("client")),
         LEARNER("the learner"),
         WORKBOOK("what we looked at");
 

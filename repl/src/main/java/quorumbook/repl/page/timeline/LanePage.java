@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.look.Columns;
 
 /**
  * A timeline as a page: time runs down, each lane is a column, each moment a row that also says everything in words. Where
@@ -95,7 +97,7 @@ public final class LanePage {
         boolean isPointed = moment.number() == pointed;
         List<Span> text = new ArrayList<>();
         text.add(new Span(isPointed ? Tone.STRONG : Tone.PLAIN, moment.words()));
-        moment.broken().forEach(claim -> text.add(Span.bad(". Broken here: " + claim)));
+        moment.broken().forEach(claim -> text.add(Span.bad(Texts.of(". Broken here: {0}", claim))));
         List<Span> lead = cells.lead(moment, isPointed ? Tone.STRONG : Tone.FAINT);
         return new Part.LaneRow(lead, picture(List.of(moment)), below(moment.number()), text);
     }
@@ -107,10 +109,11 @@ public final class LanePage {
                 .flatMap(moment -> moment.marks().stream())
                 .map(mark -> mark.lane().name())
                 .distinct()
-                .collect(Collectors.joining(", "));
+                .collect(Texts.joining(", "));
         List<Span> lead = cells.lead(first, Tone.FAINT);
-        String words = group.size() + " operations of " + clients + " acknowledged (" + first.number() + " to "
-                + last.number() + "), the last: " + last.words();
+        String words = Texts.of(
+                "{0} operations of {1} acknowledged ({2} to {3}), the last: {4}",
+                group.size(), clients, first.number(), last.number(), last.words());
         return new Part.LaneRow(lead, picture(group), below(last.number()), List.of(Span.plain(words)));
     }
 
@@ -127,7 +130,7 @@ public final class LanePage {
         List<Span> picture = new ArrayList<>();
         picture.add(Span.plain(blank()));
         picture.addAll(lines(before.number()));
-        picture.add(Span.faint("⋮ " + seconds(empty) + " in which nothing happened"));
+        picture.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", seconds(empty))));
         return Optional.of(drawing(picture));
     }
 
@@ -161,8 +164,8 @@ public final class LanePage {
         List<Part.LaneRow> rows = new ArrayList<>(List.of(drawing(List.of(Span.plain("")))));
         StringBuilder line = new StringBuilder();
         for (Sign sign : signs) {
-            String entry = sign.glyph() + " " + sign.words();
-            if (line.length() + entry.length() + 3 > LEGEND_COLUMNS) {
+            String entry = sign.glyph() + " " + Translator.current().text(sign.words());
+            if (Columns.of(line + entry) + 3 > LEGEND_COLUMNS) {
                 rows.add(drawing(List.of(Span.faint(line.toString()))));
                 line.setLength(0);
             }

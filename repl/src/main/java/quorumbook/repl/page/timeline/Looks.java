@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.text.Texts;
 
 /** Tells what we looked at, and what was noted. */
 final class Looks {
@@ -16,54 +17,60 @@ final class Looks {
                     ? Mark.of(
                             Lane.LEARNER,
                             Sign.TYPED,
-                            "you typed " + noted.value().replace('\n', ' '))
-                    : seen("noted: " + noted.name() + " = " + noted.value());
+                            Texts.of("you typed {0}", noted.value().replace('\n', ' ')))
+                    : seen(Texts.of("noted: {0} = {1}", noted.name(), noted.value()));
         }
         if (event instanceof Event.Phase phase) {
-            return seen("phase: " + phase.name());
+            return seen(Texts.of("phase: {0}", Texts.of(phase.name())));
         }
         if (event instanceof Event.ZnodeChanged changed) {
             boolean created = changed.change() == Event.Change.CREATED;
             return Mark.of(
                     Lane.TREE,
                     created ? Sign.CREATED : Sign.DELETED,
-                    changed.path() + " " + changed.change().name().toLowerCase(Locale.ROOT) + ", zxid 0x"
-                            + Long.toHexString(changed.zxid()));
+                    Texts.of(
+                            "{0} {1}, zxid 0x{2}",
+                            changed.path(),
+                            Texts.of(changed.change().name().toLowerCase(Locale.ROOT)),
+                            Long.toHexString(changed.zxid())));
         }
         if (event instanceof Event.Unproved unproved) {
             return Mark.of(
-                    Lane.WORKBOOK, Sign.UNPROVED, "not proved: " + unproved.fault() + " (" + unproved.why() + ")");
+                    Lane.WORKBOOK, Sign.UNPROVED, Texts.of("not proved: {0} ({1})", unproved.fault(), unproved.why()));
         }
         return event instanceof Event.Unread unread
-                ? Mark.of(Lane.WORKBOOK, Sign.UNKNOWN, "an event of an unknown kind, '" + unread.kind() + "'")
+                ? Mark.of(Lane.WORKBOOK, Sign.UNKNOWN, Texts.of("an event of an unknown kind, '{0}'", unread.kind()))
                 : data(event);
     }
 
     private static Mark data(Event event) {
         if (event instanceof Event.TreeSeen tree) {
             int count = tree.znodes().size();
-            return seen("looked at " + tree.root() + ": "
-                    + (count == 0 ? "not there" : count == 1 ? "1 znode" : count + " znodes"));
+            return seen(Texts.of(
+                    "looked at {0}: {1}",
+                    tree.root(), count == 0 ? "not there" : count == 1 ? "1 znode" : Texts.of("{0} znodes", count)));
         }
         if (event instanceof Event.SessionsSeen sessions) {
-            return seen("looked: " + sessions.alive().size() + " sessions alive");
+            return seen(Texts.of("looked: {0} sessions alive", sessions.alive().size()));
         }
         if (event instanceof Event.TopicSeen topic) {
             String found = topic.partitions().isEmpty()
                     ? "not there"
-                    : topic.partitions().size() + " partitions";
-            return Mark.of(Lane.data(topic.topic()), Sign.SEEN, "looked at topic " + topic.topic() + ": " + found);
+                    : Texts.of("{0} partitions", topic.partitions().size());
+            return Mark.of(
+                    Lane.data(topic.topic()), Sign.SEEN, Texts.of("looked at topic {0}: {1}", topic.topic(), found));
         }
         if (event instanceof Event.OffsetSeen offset) {
             return Mark.of(
                     Lane.data(topic(offset.partition())),
                     Sign.SEEN,
-                    offset.whose() + ": offset " + offset.offset() + " of " + offset.partition());
+                    Texts.of("{0}: offset {1} of {2}", offset.whose(), offset.offset(), offset.partition()));
         }
         return event instanceof Event.PartitionSeen partition
                 ? Mark.of(Lane.data(partition.topic()), Sign.SEEN, words(partition))
-                : seen("something happened that has no picture yet: "
-                        + event.getClass().getSimpleName());
+                : seen(Texts.of(
+                        "something happened that has no picture yet: {0}",
+                        event.getClass().getSimpleName()));
     }
 
     /**
@@ -73,10 +80,11 @@ final class Looks {
      */
     static Mark read(Event.LogSeen log, int lost) {
         int count = log.entries().size();
-        String found = "read topic " + log.topic() + ": " + (count == 1 ? "1 record" : count + " records");
+        String found =
+                Texts.of("read topic {0}: {1}", log.topic(), count == 1 ? "1 record" : Texts.of("{0} records", count));
         return lost == 0
                 ? Mark.of(Lane.data(log.topic()), Sign.SEEN, found)
-                : Mark.of(Lane.data(log.topic()), Sign.LOST, found + "; acknowledged, and lost: " + lost);
+                : Mark.of(Lane.data(log.topic()), Sign.LOST, Texts.of("{0}; acknowledged, and lost: {1}", found, lost));
     }
 
     static Mark nothingNew() {
@@ -93,19 +101,25 @@ final class Looks {
     }
 
     private static String words(Event.PartitionSeen partition) {
-        String leader =
-                partition.leader().isPresent() ? "leader " + partition.leader().getAsInt() : "no leader";
+        String leader = partition.leader().isPresent()
+                ? Texts.of("leader {0}", partition.leader().getAsInt())
+                : "no leader";
         List<Event.Replica> inSync =
                 partition.replicas().stream().filter(Event.Replica::inSync).toList();
-        return partition.topic() + "-" + partition.partition() + ": " + leader + ", leader epoch "
-                + partition.leaderEpoch() + ", ISR "
-                + inSync.stream().map(each -> Integer.toString(each.broker())).collect(Collectors.joining(" "))
-                + partition.replicas().stream().map(Looks::words).collect(Collectors.joining());
+        return Texts.of(
+                "{0}-{1}: {2}, leader epoch {3}, ISR {4}{5}",
+                partition.topic(),
+                partition.partition(),
+                leader,
+                partition.leaderEpoch(),
+                inSync.stream().map(each -> Integer.toString(each.broker())).collect(Collectors.joining(" ")),
+                partition.replicas().stream().map(Looks::words).collect(Texts.joining("")));
     }
 
     private static String words(Event.Replica replica) {
-        return "; broker " + replica.broker() + " log end " + words(replica.logEnd()) + ", high watermark "
-                + words(replica.highWatermark());
+        return Texts.of(
+                "; broker {0} log end {1}, high watermark {2}",
+                replica.broker(), words(replica.logEnd()), words(replica.highWatermark()));
     }
 
     private static String words(OptionalLong number) {

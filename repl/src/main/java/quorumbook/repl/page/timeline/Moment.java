@@ -3,8 +3,8 @@ package quorumbook.repl.page.timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.text.Texts;
 
 /**
  * One moment of an attempt.
@@ -21,7 +21,7 @@ public record Moment(int number, Instant at, List<Mark> marks, List<Event> event
     }
 
     public String words() {
-        return marks.stream().map(Mark::words).filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
+        return marks.stream().map(Mark::words).filter(words -> !words.isEmpty()).collect(Texts.joining("; "));
     }
 
     /** The sign of the first mark. Only an observation of several servers has different signs. */

@@ -1,8 +1,7 @@
 package quorumbook.repl.page.timeline;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.List;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -32,8 +31,9 @@ final class NearbyActions {
             return Page.empty();
         }
         String actions = rows.stream()
-                .map(row -> row.words() + " (" + row.first().number() + ")")
-                .collect(joining("; "));
-        return Page.of(Span.faint(label), Span.plain(actions), Span.faint(others == 0 ? "" : "; " + others + " more"));
+                .map(row -> Texts.of("{0} ({1})", row.words(), row.first().number()))
+                .collect(Texts.joining("; "));
+        return Page.of(
+                Span.faint(label), Span.plain(actions), Span.faint(others == 0 ? "" : Texts.of("; {0} more", others)));
     }
 }

@@ -28,7 +28,7 @@ final class SearchMarks {
             return Optional.of(Mark.of(
                     Lane.client(watch.worker()),
                     Sign.USED,
-                    "%s: watch event %s %s".formatted(watch.worker(), watch.type(), watch.path())));
+                    Message.of("{0}: watch event {1} {2}", watch.worker(), watch.type(), watch.path())));
         }
         return ofLab(event);
     }
@@ -49,9 +49,10 @@ final class SearchMarks {
                     Lane.WORKBOOK,
                     Sign.SEEN,
                     search.endedEarly()
-                            ? "case %d of this phase begins"
-                                    .formatted(search.cases().size())
-                            : "cases passed in this phase: %d".formatted(search.passed())));
+                            ? Message.of(
+                                    "case {0} of this phase begins",
+                                    search.cases().size())
+                            : Message.of("cases passed in this phase: {0}", search.passed())));
         }
         return Optional.empty();
     }

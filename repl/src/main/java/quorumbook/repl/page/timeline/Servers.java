@@ -16,6 +16,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.text.Texts;
 
 /** Tells what is done to servers, what they say of themselves, and how they vote. */
 final class Servers {
@@ -46,7 +47,9 @@ final class Servers {
         follow(proof);
         Sign sign = sign(proof);
         return Mark.of(
-                Lane.of(proof.node()), sign, proof.node() + " " + proof.verb() + Telling.evidence(List.of(proof)));
+                Lane.of(proof.node()),
+                sign,
+                Texts.of("{0} {1}{2}", proof.node(), Texts.of(proof.verb()), Telling.evidence(List.of(proof))));
     }
 
     private static Sign sign(Proof proof) {
@@ -83,11 +86,12 @@ final class Servers {
             stretches.begin(lane, State.LOOKS);
         }
         roles.put(vote.server(), Role.LOOKING);
-        return Mark.vote(lane, vote.leader(), vote(vote) + ", round " + vote.round());
+        return Mark.vote(lane, vote.leader(), Texts.of("{0}, round {1}", vote(vote), vote.round()));
     }
 
     static String vote(Event.Voted vote) {
-        return vote.server() + " votes for zk" + vote.leader() + ": epoch " + vote.epoch() + ", zxid " + vote.zxid();
+        return Texts.of(
+                "{0} votes for zk{1}: epoch {2}, zxid {3}", vote.server(), vote.leader(), vote.epoch(), vote.zxid());
     }
 
     private Mark led(Event.Led led) {
@@ -103,14 +107,10 @@ final class Servers {
                 stretches.begin(lane, State.LEADS);
             }
         }
-        String what = led.office().equals("ensemble") ? "" : " " + led.office();
-        return Mark.of(
-                lane,
-                Sign.LEADS,
-                led.server()
-                        + (controller
-                                ? " is the active controller, controller epoch " + led.epoch()
-                                : " leads" + what + " in epoch " + led.epoch()));
+        String template = controller
+                ? "{0} is the active controller, controller epoch {1}"
+                : server ? "{0} leads in epoch {1}" : "{0} leads {2} in epoch {1}";
+        return Mark.of(lane, Sign.LEADS, Texts.of(template, led.server(), led.epoch(), led.office()));
     }
 
     /** Whoever was the controller is a plain one from now on, unless something worse is known of it. */
@@ -168,8 +168,13 @@ final class Servers {
             return Optional.empty();
         }
         boolean asLeft = sight.condition() == Condition.RUNNING || sight.role() == Role.DOWN;
-        String words = sight.node() + " " + words(sight)
-                + (asLeft ? "" : " (" + sight.condition().name().toLowerCase(java.util.Locale.ROOT) + ")");
+        String words = Texts.of(
+                "{0} {1}{2}",
+                sight.node(),
+                words(sight),
+                asLeft
+                        ? ""
+                        : Texts.of(" ({0})", Texts.of(sight.condition().name().toLowerCase(java.util.Locale.ROOT))));
         return Optional.of(Mark.of(lane, sign(sight), words));
     }
 
@@ -178,18 +183,19 @@ final class Servers {
     }
 
     private static String words(ServerSight sight) {
-        String zxid = sight.lastZxid().map(last -> ", last zxid " + last).orElse("");
+        String zxid =
+                sight.lastZxid().map(last -> Texts.of(", last zxid {0}", last)).orElse("");
         return switch (sight.role()) {
-            case LEADER -> "leads" + zxid;
-            case FOLLOWER -> "follows" + zxid;
-            case OBSERVER -> "observes" + zxid;
-            case STANDALONE -> "serves alone" + zxid;
+            case LEADER -> Texts.of("leads{0}", zxid);
+            case FOLLOWER -> Texts.of("follows{0}", zxid);
+            case OBSERVER -> Texts.of("observes{0}", zxid);
+            case STANDALONE -> Texts.of("serves alone{0}", zxid);
             case LOOKING -> "looks for a leader";
             case BROKER -> "serves as a broker";
             case ACTIVE_CONTROLLER -> "is the active controller";
             case CONTROLLER -> "serves as a controller";
             case SILENT -> "does not answer";
-            case DOWN -> sight.condition() == Condition.DIED ? "died" : "is down";
+            case DOWN -> sight.condition() == Condition.DIED ? Texts.of("died") : "is down";
         };
     }
 

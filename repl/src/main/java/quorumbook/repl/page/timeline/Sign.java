@@ -1,34 +1,36 @@
 package quorumbook.repl.page.timeline;
 
+import quorumbook.labs.text.Texts;
+
 /** What a mark says, whatever it looks like: as a character, and in words for a legend. */
 public enum Sign {
-    LEADS('★', "leads"),
-    SERVES('●', "serves"),
+    LEADS('★', Texts.of("leads")),
+    SERVES('●', Texts.of("serves")),
     LOOKS('◌', "looks for a leader"),
     VOTES('n', "votes for server n"),
     SILENT('–', "does not answer"),
     STARTS('↑', "started, goes on"),
-    PAUSED('‖', "paused"),
+    PAUSED('‖', Texts.of("paused")),
     ISOLATED('╳', "cut off"),
-    DOWN('○', "down"),
+    DOWN('○', Texts.of("down")),
     FAULT('▼', "a fault begins"),
     HEALED('▲', "it is healed"),
     UNPROVED('!', "not proved"),
-    TYPED('»', "typed"),
+    TYPED('»', Texts.of("typed")),
     SEALED('§', "answer locked in"),
     SESSION('◆', "session opened"),
-    ASKS('→', "asked"),
-    ACKNOWLEDGED('✓', "acknowledged"),
-    REFUSED('×', "refused"),
+    ASKS('→', Texts.of("asked")),
+    ACKNOWLEDGED('✓', Texts.of("acknowledged")),
+    REFUSED('×', Texts.of("refused")),
     LOST('∅', "acknowledged, and lost"),
     UNKNOWN('?', "outcome unknown"),
-    WAITS('…', "waits"),
-    ACQUIRED('■', "acquired"),
-    USED('•', "used"),
-    RELEASED('□', "released"),
-    GONE('†', "gone"),
-    CREATED('+', "created"),
-    DELETED('-', "deleted"),
+    WAITS('…', Texts.of("waits")),
+    ACQUIRED('■', Texts.of("acquired")),
+    USED('•', Texts.of("used")),
+    RELEASED('□', Texts.of("released")),
+    GONE('†', Texts.of("gone")),
+    CREATED('+', Texts.of("created")),
+    DELETED('-', Texts.of("deleted")),
     SEEN('·', "looked at, noted");
 
     private final char glyph;

@@ -1,18 +1,20 @@
 package quorumbook.repl.page.timeline;
 
+import quorumbook.labs.text.Texts;
+
 /** What somebody is between two marks. */
 public enum State {
-    LEADS("leads"),
-    SERVES("serves"),
+    LEADS(Texts.of("leads")),
+    SERVES(Texts.of("serves")),
     LOOKS("looks for a leader"),
     /** Runs, and has not said yet as what. */
-    RUNS("runs"),
+    RUNS(Texts.of("runs")),
     SILENT("does not answer"),
     PAUSED("is paused"),
     ISOLATED("is cut off"),
     DOWN("is down"),
-    WAITS("waits"),
-    HOLDS("holds"),
+    WAITS(Texts.of("waits")),
+    HOLDS(Texts.of("holds")),
     IS_THERE("is there"),
     GONE("is gone");
 

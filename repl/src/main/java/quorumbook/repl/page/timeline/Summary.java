@@ -1,13 +1,13 @@
 package quorumbook.repl.page.timeline;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import quorumbook.labs.text.Texts;
 
 /**
  * The key moments of a timeline: its most important rows, and what was left out for them.
@@ -53,23 +53,24 @@ record Summary(List<SummaryRow> ranked, int size) {
         List<SummaryRow> omitted = ranked.subList(size, ranked.size());
         int all = moments(ranked);
         if (omitted.isEmpty()) {
-            return all == 1 ? "1 moment." : "All " + all + " moments.";
+            return all == 1 ? "1 moment." : Texts.of("All {0} moments.", all);
         }
         Collection<List<SummaryRow>> kinds = omitted.stream()
                 .collect(groupingBy(row -> row.importance().plural(), LinkedHashMap::new, toList()))
                 .values();
-        String start = (all - moments(omitted)) + " of " + all + " moments. Left out: ";
-        String sentence = start + named(kinds, 3);
-        return sentence.length() <= LINE ? sentence : start + named(kinds, 2);
+        String template = "{0} of {1} moments. Left out: {2}.";
+        int shown = all - moments(omitted);
+        String sentence = Texts.of(template, shown, all, named(kinds, 3));
+        return sentence.length() <= LINE ? sentence : Texts.of(template, shown, all, named(kinds, 2));
     }
 
     private static String named(Collection<List<SummaryRow>> kinds, int count) {
         int others = kinds.stream().skip(count).mapToInt(Summary::moments).sum();
-        return kinds.stream()
-                        .limit(count)
-                        .map(rows -> rows.get(0).importance().counted(moments(rows)))
-                        .collect(joining(", "))
-                + (others == 0 ? "." : ", " + others + " more.");
+        String named = kinds.stream()
+                .limit(count)
+                .map(rows -> rows.get(0).importance().counted(moments(rows)))
+                .collect(Texts.joining(", "));
+        return others == 0 ? named : Texts.of("{0}, {1} more", named, others);
     }
 
     private static int moments(List<SummaryRow> rows) {

@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
@@ -145,9 +147,9 @@ public final class SummaryPage {
     private List<Span> claims(List<String> claims) {
         int unnamed = claims.size() - CLAIMS_NAMED;
         return Stream.concat(
-                        claims.stream().limit(CLAIMS_NAMED).map(claim -> cut("Broken here: " + claim, 2)),
-                        unnamed > 0 ? Stream.of("and " + unnamed + " more") : Stream.empty())
-                .map(line -> Span.bad("\n" + line))
+                        claims.stream().limit(CLAIMS_NAMED).map(claim -> cut(Texts.of("Broken here: {0}", claim), 2)),
+                        unnamed > 0 ? Stream.of(Texts.of("and {0} more", unnamed)) : Stream.empty())
+                .map(line -> Span.bad(Texts.of("\n{0}", line)))
                 .toList();
     }
 
@@ -155,6 +157,6 @@ public final class SummaryPage {
         int room = Math.max(NARROWEST_TEXT, COLUMNS - cells.indent() - pitch * (servers.size() + 1));
         // Wrapping at a space leaves the end of the first line empty.
         int columns = lines == 1 ? room : lines * room - NARROWEST_TEXT / 2;
-        return Columns.cut(text.replaceAll("\\s+", " "), columns, "…");
+        return Columns.cut(Translator.current().text(text).replaceAll("\\s+", " "), columns, "…");
     }
 }

@@ -1,7 +1,6 @@
 package quorumbook.repl.page.timeline;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import java.util.Comparator;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.text.Texts;
 
 /**
  * One row of a summary: a moment, or several similar ones such as the starts of three servers.
@@ -48,31 +48,31 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
         Event event = first().events().get(0);
         int operations = moments.stream().mapToInt(Moment::operations).sum();
         if (operations > 1) {
-            return operations + " operations " + outcome() + ": "
-                    + marks().stream()
-                            .map(mark -> mark.lane().name())
-                            .distinct()
-                            .collect(joining(", "));
+            return Texts.of(
+                    "{0} operations {1}: {2}",
+                    operations,
+                    outcome(),
+                    marks().stream().map(mark -> mark.lane().name()).distinct().collect(Texts.joining(", ")));
         }
         if (event instanceof Event.Inflicted) {
             return moments.stream()
                     .flatMap(moment -> moment.events().stream())
                     .filter(Event.Inflicted.class::isInstance)
                     .map(each -> ((Event.Inflicted) each).fault())
-                    .collect(joining(", "));
+                    .collect(Texts.joining(", "));
         }
         if (!Ranking.serverActions(first()).isEmpty()) {
             return serverActions();
         }
         if (event instanceof Event.Healed healed) {
-            return "healed: " + healed.fault();
+            return Texts.of("healed: {0}", healed.fault());
         }
         if (event instanceof Event.Observed) {
             // A long row is cut, so the leader and the servers that are down come first.
             return marks().stream()
                     .sorted(Comparator.comparing(mark -> mark.sign() != Sign.LEADS && mark.sign() != Sign.DOWN))
                     .map(Mark::words)
-                    .collect(joining("; "));
+                    .collect(Texts.joining("; "));
         }
         return event instanceof Event.Voted vote ? Servers.vote(vote) : first().words();
     }
@@ -89,10 +89,10 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
                 .collect(groupingBy(
                         Proof::verb,
                         LinkedHashMap::new,
-                        mapping(proof -> proof.node().toString(), joining(", "))))
+                        mapping(proof -> proof.node().toString(), Texts.joining(", "))))
                 .entrySet()
                 .stream()
-                .map(servers -> servers.getValue() + " " + servers.getKey())
-                .collect(joining("; "));
+                .map(servers -> Texts.of("{0} {1}", servers.getValue(), Texts.of(servers.getKey())))
+                .collect(Texts.joining("; "));
     }
 }

@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.invariant.SentRecords;
+import quorumbook.labs.text.Texts;
 
 /** Goes through events in the order of time, and tells each of them in a moment. */
 final class Telling {
@@ -127,7 +128,7 @@ final class Telling {
         open.put(event.fault(), new Trouble(event.fault(), lanes, number, number));
         proofs.put(event.fault(), event.proofs());
         event.proofs().forEach(servers::follow);
-        return marks(lanes, Sign.FAULT, event.fault() + evidence(event.proofs()));
+        return marks(lanes, Sign.FAULT, Texts.of("{0}{1}", event.fault(), evidence(event.proofs())));
     }
 
     private List<Mark> healed(Event.Healed event) {
@@ -137,7 +138,7 @@ final class Telling {
                         .map(proof -> Lane.of(proof.node()))
                         .collect(Collectors.toSet()));
         event.proofs().forEach(servers::follow);
-        return marks(lanes, Sign.HEALED, "healed: " + event.fault() + evidence(event.proofs()));
+        return marks(lanes, Sign.HEALED, Texts.of("healed: {0}{1}", event.fault(), evidence(event.proofs())));
     }
 
     /** A lab may leave a server crashed or paused for the learner to bring back. The history then has no healing. */
@@ -176,8 +177,8 @@ final class Telling {
     static String evidence(List<Proof> proofs) {
         return proofs.stream()
                 .map(proof -> proof.evidence().get(0))
-                .reduce((one, other) -> one + "; " + other)
-                .map(evidence -> " (" + evidence + ")")
+                .reduce((one, other) -> Texts.of("{0}; {1}", one, other))
+                .map(evidence -> Texts.of(" ({0})", evidence))
                 .orElse("");
     }
 }

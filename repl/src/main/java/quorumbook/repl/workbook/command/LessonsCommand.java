@@ -40,8 +40,10 @@ final class LessonsCommand implements CommandHandler<Workbook> {
         List<List<Span>> rows = new ArrayList<>();
         for (Syllabus.Track track : tracks) {
             for (Syllabus.Chapter chapter : track.chapters()) {
-                rows.add(List.of(Span.title(track.title()
-                        + chapter.title().map(title -> ": " + title).orElse(""))));
+                String name = Message.of(track.title());
+                rows.add(List.of(Span.title(chapter.title()
+                        .map(title -> Message.of("{0}: {1}", name, Message.of(title)))
+                        .orElse(name))));
                 chapter.entries().forEach(entry -> rows.add(row(workbook, entry)));
                 rows.add(List.of(Span.plain("")));
             }
@@ -61,8 +63,14 @@ final class LessonsCommand implements CommandHandler<Workbook> {
                 Marks.of(workbook.standing().lesson(entry.id().toString())),
                 workbook.lesson().id().equals(entry.id()) ? Span.strong(name) : Span.code(name),
                 Span.plain(workbook.book().title(entry.id())),
-                Span.faint(entry.difficulty().map(Difficulty::word).orElse("")),
-                Span.faint(entry.minutes().isPresent() ? entry.minutes().getAsInt() + " min" : ""),
+                Span.faint(entry.difficulty()
+                        .map(Difficulty::word)
+                        .map(Message::of)
+                        .orElse("")),
+                Span.faint(
+                        entry.minutes().isPresent()
+                                ? Message.of("{0} min", entry.minutes().getAsInt())
+                                : ""),
                 Span.strong(workbook.book().syllabus().core().contains(entry.id()) ? "*" : ""));
     }
 }

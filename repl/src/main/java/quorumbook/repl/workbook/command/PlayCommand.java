@@ -5,6 +5,7 @@ import java.util.List;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.SideBySide;
 import quorumbook.labs.cluster.StandardPort;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
@@ -43,7 +44,7 @@ final class PlayCommand implements CommandHandler<Workbook> {
         Page.Writing page = Page.writing()
                 .line(
                         Span.strong("Playground: "),
-                        Span.plain(cluster.spec().describe() + ", as " + cluster.runtime() + "."));
+                        Span.plain(Texts.of("{0}, as {1}.", cluster.spec().describe(), cluster.runtime())));
         if (cluster.spec() instanceof SideBySide) {
             page.line(Span.faint("Kafka runs in KRaft mode and does not use these ZooKeeper servers."));
         }
@@ -68,8 +69,9 @@ final class PlayCommand implements CommandHandler<Workbook> {
         for (StandardPort port : Playground.standardPorts(cluster.spec())) {
             int actual = cluster.client(port.node()).port();
             if (actual != port.number()) {
-                page.line(Span.warning("Port %d is in use by another program, so %s listens on port %d."
-                        .formatted(port.number(), port.node(), actual)));
+                page.line(Span.warning(Texts.of(
+                        "Port {0} is in use by another program, so {1} listens on port {2}.",
+                        port.number(), port.node(), actual)));
             }
         }
         return page.done();

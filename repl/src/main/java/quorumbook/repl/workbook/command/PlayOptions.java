@@ -7,6 +7,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.command.HardQuotas;
 import quorumbook.repl.attempt.command.Words;
 
@@ -35,7 +36,7 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
                 kind = Optional.of(word);
             } else {
                 throw new IllegalArgumentException(
-                        "/play does not take '" + word + "'. For example: /play both --servers 5 --brokers 3");
+                        Texts.of("/play does not take '{0}'. For example: /play both --servers 5 --brokers 3", word));
             }
         }
         return new PlayOptions(kind, servers, brokers);
@@ -50,7 +51,7 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
         String chosen = kind.orElse("both");
         if (!KINDS.contains(chosen)) {
             throw new IllegalArgumentException(
-                    "There is no playground '" + chosen + "'; there are zookeeper, kafka and both.");
+                    Texts.of("There is no playground '{0}'; there are zookeeper, kafka and both.", chosen));
         }
         if (chosen.equals("kafka") && servers.isPresent()) {
             throw new IllegalArgumentException("--servers counts ZooKeeper servers. For kafka, use --brokers.");
@@ -70,8 +71,13 @@ public record PlayOptions(Optional<String> kind, Optional<String> servers, Optio
 
     private static int count(String option, Optional<String> typed, int otherwise) {
         if (typed.isPresent() && !typed.get().matches("[1-" + MOST + "]")) {
-            throw new IllegalArgumentException("%s takes a number from 1 to %d%s."
-                    .formatted(option, MOST, typed.get().isEmpty() ? "" : ", not '" + typed.get() + "'"));
+            throw new IllegalArgumentException(Texts.of(
+                    typed.get().isEmpty()
+                            ? "{0} takes a number from 1 to {1}."
+                            : "{0} takes a number from 1 to {1}, not '{2}'.",
+                    option,
+                    MOST,
+                    typed.get()));
         }
         return typed.map(Integer::parseInt).orElse(otherwise);
     }

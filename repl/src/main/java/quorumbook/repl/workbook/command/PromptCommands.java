@@ -59,6 +59,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.JOIN, new JoinCommand());
         handlers.put(Command.ASK, new AskCommand());
         handlers.put(Command.LEAVE, new LeaveCommand());
+        handlers.put(Command.LANGUAGE, new LanguageCommand());
         handlers.put(Command.HISTORY, new OnSession(new HistoryCommand()));
         handlers.put(Command.CHECK, new CheckAndSaveCommand());
         handlers.put(Command.WEB, web);

@@ -7,6 +7,8 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.HelpCommand;
 import quorumbook.repl.attempt.command.InputDispatcher;
+import quorumbook.repl.attempt.command.PredictCommand;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Page;
@@ -71,7 +73,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
         OpenLesson lesson = workbook.lesson();
         AttemptSession session = workbook.session();
-        Turn turn = run.apply(text);
+        Turn turn = run.apply(Translator.current().isEnglish() ? text : PredictCommand.inEnglish(session, text));
         // An example that never reached its servers is offered again.
         boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
         if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -40,7 +41,7 @@ final class ResetAdvice {
                 .filter(shown::add)
                 .ifPresent(reason -> session.screen()
                         .show(Page.of(
-                                Span.warning(reason + " "),
+                                Span.warning(Texts.of("{0} ", reason)),
                                 Span.code("/reset"),
                                 Span.plain(" starts the exercise again."))));
     }

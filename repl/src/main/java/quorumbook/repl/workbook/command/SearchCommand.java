@@ -30,8 +30,11 @@ final class SearchCommand implements CommandHandler<Workbook> {
         Page.Writing page = Page.writing();
         for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), WITH_EXCERPT))) {
             String command = "/goto " + syllabus.shortName(hit.lesson().id()) + " " + hit.part();
-            page.indented(2, Span.code(command), Span.strong("  " + hit.lesson().title()))
-                    .indented(2, Span.plain("  " + hit.excerpt()));
+            page.indented(
+                            2,
+                            Span.code(command),
+                            Span.strong(Message.of("  {0}", hit.lesson().title())))
+                    .indented(2, Span.plain(Message.of("  {0}", hit.excerpt())));
         }
         List<String> others = hits.stream()
                 .skip(WITH_EXCERPT)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Sights;
 import quorumbook.repl.page.Span;
@@ -25,14 +26,14 @@ final class StatusLine {
     }
 
     private static Span span(ServerSight sight) {
-        return new Span(Sights.role(sight).tone(), sight.node() + " " + word(sight.role()));
+        return new Span(Sights.role(sight).tone(), Texts.of("{0} {1}", sight.node(), word(sight.role())));
     }
 
     /** Short, so that five servers fit in 80 columns. */
     private static String word(Role role) {
         return switch (role) {
             case ACTIVE_CONTROLLER -> "controller";
-            case CONTROLLER -> "standby";
+            case CONTROLLER -> Texts.of("standby");
             default -> Sights.word(role);
         };
     }

@@ -66,9 +66,10 @@ final class SubmitCommand implements CommandHandler<Workbook> {
 
     private static Page notReplaced(LessonId exercise, Words target) {
         return Page.writing()
-                .line(Span.warning(
-                        "This attempt at %s is not handed in. It has not passed /check, and could replace an earlier hand-in that is worth more."
-                                .formatted(exercise)))
+                .line(Span.warning(Message.of(
+                        "This attempt at {0} is not handed in. It has not passed /check, and could replace an"
+                                + " earlier hand-in that is worth more.",
+                        exercise)))
                 .line(
                         Span.plain("To hand it in anyway, type "),
                         Span.code(("/submit " + target.text()).strip() + " " + REPLACE))
@@ -204,8 +205,10 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         page.line(
                 Span.good("Wrote "),
                 Span.code(file.toString()),
-                Span.plain(older.map(each -> "; the older one is now " + each.getFileName())
-                                .orElse("") + "."));
+                Span.plain(Message.of(
+                        "{0}.",
+                        older.map(each -> Message.of("; the older one is now {0}", each.getFileName()))
+                                .orElse(""))));
     }
 
     private static Page whatNext(Path folder, String check) {

@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.web;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /** Says how old an observation was at the time that is drawn. */
 record Ages(Instant drawn, StageView.Mode mode) {
@@ -14,11 +15,13 @@ record Ages(Instant drawn, StageView.Mode mode) {
 
     Age of(Instant observed) {
         long seconds = Duration.between(observed, drawn).toSeconds();
-        String amount = seconds < 1 ? "<1 s" : seconds < 120 ? seconds + " s" : seconds / 60 + " min";
+        String amount = seconds < 1 ? "<1 s" : seconds < 120 ? seconds + " s" : Texts.of("{0} min", seconds / 60);
         boolean stale = seconds >= STALE_SECONDS;
         return new Age(
-                "seen " + amount + (mode == StageView.Mode.FROZEN ? " before" : " ago")
-                        + (stale && mode == StageView.Mode.CHECKING ? ", paused for the check" : ""),
+                Texts.of(
+                        mode == StageView.Mode.FROZEN ? "seen {0} before{1}" : "seen {0} ago{1}",
+                        amount,
+                        stale && mode == StageView.Mode.CHECKING ? ", paused for the check" : ""),
                 stale);
     }
 }

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
@@ -32,7 +33,7 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
     /** @param ended when the check ended, for a failure that names no event */
     static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended) {
         String summary = switch (report.outcome()) {
-            case PASS -> "Solved";
+            case PASS -> Texts.of("Solved");
             case FAIL -> "Not yet";
             default -> "No result";
         };

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.RemoteCommands;
 
 /** Turns a click on the page into a command at the prompt. */
@@ -22,8 +23,9 @@ record Clicks(WorkbookMonitor monitor, RemoteCommands commands) {
             return Optional.of("The workbook is reading a script, so clicks are off.");
         }
         return commands.running()
-                .map(input -> "The prompt is busy with " + DisplayText.of(input, MAX_INPUT)
-                        + ". Clicks are off until it ends.");
+                .map(input -> Texts.of(
+                        "The prompt is busy with {0}. Clicks are off until it ends.",
+                        DisplayText.of(input, MAX_INPUT)));
     }
 
     /** The command is built from our own verb and node name, never from the request's text. */
@@ -43,11 +45,12 @@ record Clicks(WorkbookMonitor monitor, RemoteCommands commands) {
         }
         String command = "/" + action.get().verb() + " " + node.get();
         if (obstacle().isEmpty() && commands.send(command, HANDOVER)) {
-            return new Result(HttpStatus.OK, "Sent " + command + " to the prompt.");
+            return new Result(HttpStatus.OK, Texts.of("Sent {0} to the prompt.", command));
         }
         return new Result(
                 HttpStatus.CONFLICT,
-                command + " was not run. "
-                        + obstacle().orElse("Close the menu or search at the prompt, and click again."));
+                Texts.of(
+                        "{0} was not run. {1}",
+                        command, obstacle().orElse("Close the menu or search at the prompt, and click again.")));
     }
 }

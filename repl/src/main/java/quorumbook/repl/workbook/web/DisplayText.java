@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook.web;
 
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 
 /** Prepares text from the cluster for one line of the page. The templates escape it. */
 final class DisplayText {
@@ -16,7 +17,7 @@ final class DisplayText {
         return INVISIBLE.matcher(cut.replace('\n', '↵')).replaceAll("\uFFFD");
     }
 
-    static String count(long number, String noun, String plural) {
-        return number + " " + (number == 1 ? noun : plural);
+    static String count(long number, String singular, String plural) {
+        return Texts.of(number == 1 ? singular : plural, number);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.net.http.PageUpdates;
@@ -77,7 +78,7 @@ public final class LivePage implements AutoCloseable {
                     clicks.run(request.formParam("attempt"), request.formParam("verb"), request.formParam("server"));
             request.status(result.status())
                     .contentType("text/plain; charset=utf-8")
-                    .result(result.message());
+                    .result(Translator.current().text(result.message()));
         });
     }
 
@@ -109,7 +110,7 @@ public final class LivePage implements AutoCloseable {
         if (stage.isPresent()) {
             request.html(Templates.render("web/stage.jte", stage.get()));
         } else {
-            request.status(HttpStatus.NOT_FOUND).result("That moment is no longer kept.");
+            request.status(HttpStatus.NOT_FOUND).result(Translator.current().text("That moment is no longer kept."));
         }
     }
 

@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.web;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
@@ -40,7 +41,7 @@ public record PageView(
         String text = inPlayground ? "" : lesson.reading().text().replaceFirst("\\A# .*\\n", "");
         return new PageView(
                 workbook.location().toString(),
-                inPlayground ? "Playground" : lesson.content().title(),
+                inPlayground ? Texts.of("Playground") : lesson.content().title(),
                 html.of(text),
                 session.hasExercise(),
                 session.latestReport().map(report -> CheckView.of(report, frames, monitor.lastCheckEnd())),
@@ -59,8 +60,8 @@ public record PageView(
             return "Your unfinished attempt at another lesson has the servers. Return to it, or run something here.";
         }
         return session.preparing()
-                .or(() -> session.attemptNow().map(ready -> "ready"))
-                .map(phase -> "Preparing the servers: " + phase + " …")
+                .or(() -> session.attemptNow().map(ready -> Texts.of("ready")))
+                .map(phase -> Texts.of("Preparing the servers: {0} …", phase))
                 .orElse("The servers could not be started. The prompt says why.");
     }
 }

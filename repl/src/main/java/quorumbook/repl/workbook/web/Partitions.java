@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
+import quorumbook.labs.text.Texts;
 
 /**
  * The Kafka partitions that are drawn.
@@ -76,15 +76,20 @@ record Partitions(List<Partition> shown, int hidden) {
                             now.leader().isPresent()
                                     ? new Caption(
                                             Caption.Kind.ROLE,
-                                            now.name() + ": "
-                                                    + broker(now.leader().getAsInt()) + " now leads")
-                                    : new Caption(Caption.Kind.FAULT, now.name() + " has no leader"));
+                                            Texts.of(
+                                                    "{0}: {1} now leads",
+                                                    now.name(),
+                                                    broker(now.leader().getAsInt())))
+                                    : new Caption(Caption.Kind.FAULT, Texts.of("{0} has no leader", now.name())));
                 }
                 if (!now.isr().equals(then.isr())) {
                     boolean shrank = now.isr().size() < then.isr().size();
                     captions.add(new Caption(
                             shrank ? Caption.Kind.FAULT : Caption.Kind.REPAIR,
-                            now.name() + (shrank ? ": the ISR shrank to " : ": the ISR is now ") + brokers(now.isr())));
+                            Texts.of(
+                                    shrank ? "{0}: the ISR shrank to {1}" : "{0}: the ISR is now {1}",
+                                    now.name(),
+                                    brokers(now.isr()))));
                 }
             });
         }
@@ -94,7 +99,7 @@ record Partitions(List<Partition> shown, int hidden) {
     private static String brokers(List<Integer> ids) {
         return ids.isEmpty()
                 ? "no broker"
-                : ids.stream().sorted().map(Partitions::broker).collect(Collectors.joining(", "));
+                : ids.stream().sorted().map(Partitions::broker).collect(Texts.joining(", "));
     }
 
     /** A broker's {@code node.id} is the number in its name. */

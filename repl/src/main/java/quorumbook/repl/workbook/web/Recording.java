@@ -23,6 +23,7 @@ import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.text.Texts;
 
 /** Combines what the pollers report about one attempt into the current state and the past frames. Thread-safe. */
 final class Recording {
@@ -91,7 +92,7 @@ final class Recording {
     }
 
     private static Caption down(NodeId node) {
-        return new Caption(Caption.Kind.FAULT, node + " is down");
+        return new Caption(Caption.Kind.FAULT, Texts.of("{0} is down", node));
     }
 
     /** Takes an event of the attempt's history, or a vote from a server log. */
@@ -100,26 +101,29 @@ final class Recording {
             observed(seen.observation());
         } else if (event instanceof Event.Voted vote) {
             servers.computeIfPresent(vote.server(), (node, state) -> state.voted(vote));
-            String text = "%s votes for zk%d: epoch %d, %s"
-                    .formatted(vote.server(), vote.leader(), vote.epoch(), vote.zxid());
+            String text = Texts.of(
+                    "{0} votes for zk{1}: epoch {2}, {3}", vote.server(), vote.leader(), vote.epoch(), vote.zxid());
             note(vote.at(), Caption.Kind.VOTE, text);
         } else if (event instanceof Event.Done done) {
             done(done.proof());
         } else if (event instanceof Event.Inflicted fault) {
             fault.proofs().forEach(this::apply);
-            note(fault.at(), Caption.Kind.FAULT, "Fault: " + fault.fault());
+            note(fault.at(), Caption.Kind.FAULT, Texts.of("Fault: {0}", fault.fault()));
         } else if (event instanceof Event.Healed healed) {
             healed.proofs().forEach(this::apply);
-            note(healed.at(), Caption.Kind.REPAIR, "Fault ended: " + healed.fault());
+            note(healed.at(), Caption.Kind.REPAIR, Texts.of("Fault ended: {0}", healed.fault()));
         } else if (event instanceof Event.Phase phase) {
-            note(phase.at(), Caption.Kind.CHECK, "Check: " + phase.name());
+            note(phase.at(), Caption.Kind.CHECK, Texts.of("Check: {0}", phase.name()));
         } else if (event instanceof Event.Predicted predicted) {
             note(
                     predicted.at(),
                     Caption.Kind.CHECK,
-                    "You predicted " + predicted.question() + ": " + predicted.answer());
+                    Texts.of("You predicted {0}: {1}", predicted.question(), predicted.answer()));
         } else if (event instanceof Event.Reported report) {
-            note(report.at(), Caption.Kind.DATA, report.worker() + " reported " + report.what() + " " + report.value());
+            note(
+                    report.at(),
+                    Caption.Kind.DATA,
+                    Texts.of("{0} reported {1} {2}", report.worker(), report.what(), report.value()));
         } else if (event instanceof Event.PartitionSeen seen) {
             seenByCheck.put(seen.topic() + "-" + seen.partition(), sight(seen));
             updatePartitions(List.copyOf(seenByCheck.values()), seen.at(), List.of());
@@ -137,7 +141,8 @@ final class Recording {
         apply(proof);
         Verb verb = Verb.of(proof);
         Caption caption = new Caption(
-                verb.bringsUp() ? Caption.Kind.REPAIR : Caption.Kind.FAULT, proof.node() + " " + proof.verb());
+                verb.bringsUp() ? Caption.Kind.REPAIR : Caption.Kind.FAULT,
+                Texts.of("{0} {1}", proof.node(), Texts.of(proof.verb())));
         boolean ends = verb == Verb.KILLED || verb == Verb.STOPPED;
         if (!ends || !frames.replaceLatest(down(proof.node()), caption)) {
             addFrame(proof.at(), List.of(caption));
@@ -177,7 +182,7 @@ final class Recording {
         List<Caption> created = now.stream()
                 .filter(topic -> topics.isPresent() && !topics.get().contains(topic))
                 .sorted()
-                .map(topic -> new Caption(Caption.Kind.DATA, "Topic " + topic + " created"))
+                .map(topic -> new Caption(Caption.Kind.DATA, Texts.of("Topic {0} created", topic)))
                 .toList();
         topics = Optional.of(now);
         updatePartitions(sights, at, created);

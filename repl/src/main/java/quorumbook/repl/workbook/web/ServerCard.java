@@ -14,6 +14,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.text.Texts;
 
 /**
  * One server on the page.
@@ -39,13 +40,15 @@ public record ServerCard(
         List<String> notes = new ArrayList<>();
         server.vote()
                 .ifPresent(vote -> notes.add(
-                        vote.leader() == node.number() ? "votes for itself" : "votes for zk" + vote.leader()));
+                        vote.leader() == node.number()
+                                ? "votes for itself"
+                                : Texts.of("votes for zk{0}", vote.leader())));
         if (sight.condition() == Condition.ISOLATED) {
-            notes.add("isolated");
+            notes.add(Texts.of("isolated"));
         }
         state.cuts().stream()
                 .filter(cut -> cut.touches(node))
-                .map(cut -> "cut from " + (cut.one().equals(node) ? cut.other() : cut.one()))
+                .map(cut -> Texts.of("cut from {0}", cut.one().equals(node) ? cut.other() : cut.one()))
                 .sorted()
                 .forEach(notes::add);
         boolean hasCut = state.cuts().stream().anyMatch(cut -> cut.touches(node));
@@ -59,7 +62,7 @@ public record ServerCard(
                 style(sight) + (sight.condition() == Condition.ISOLATED ? " cut-off" : ""),
                 role(sight),
                 node.kind() == NodeId.Kind.ZK ? zooKeeperFacts(server) : brokerFacts(node, state),
-                String.join(", ", notes),
+                Texts.join(", ", notes),
                 choices);
     }
 
@@ -76,19 +79,19 @@ public record ServerCard(
                                 .or(server::epoch)
                                 .orElse("–")),
                 Map.entry(
-                        isCurrent || server.lastZxid().isEmpty() ? "zxid" : "last",
+                        isCurrent || server.lastZxid().isEmpty() ? "zxid" : Texts.of("last"),
                         server.lastZxid().map(Zxid::toString).orElse("–")));
     }
 
     private static List<Map.Entry<String, String>> brokerFacts(NodeId node, ClusterState state) {
         Optional<Partitions> partitions = state.partitions().map(Seen::value).filter(all -> all.hidden() == 0);
         if (node.kind() != NodeId.Kind.KAFKA || partitions.isEmpty()) {
-            return List.of(Map.entry("leads", "–"));
+            return List.of(Map.entry(Texts.of("leads"), "–"));
         }
         long led = partitions.get().shown().stream()
                 .filter(partition -> partition.leader().equals(OptionalInt.of(node.number())))
                 .count();
-        return List.of(Map.entry("leads", DisplayText.count(led, "partition", "partitions")));
+        return List.of(Map.entry(Texts.of("leads"), DisplayText.count(led, "{0} partition", "{0} partitions")));
     }
 
     private static String role(ServerSight sight) {
@@ -102,7 +105,7 @@ public record ServerCard(
                     case ACTIVE_CONTROLLER -> "★ active controller";
                     case CONTROLLER -> "standby controller";
                     case SILENT -> "no answer";
-                    default -> sight.role().name().toLowerCase(Locale.ROOT);
+                    default -> Texts.of(sight.role().name().toLowerCase(Locale.ROOT));
                 };
         };
     }

@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.text.Texts;
 
 /** The servers of ZooKeeper or of Kafka side by side, with arcs for votes above them and for cut links below. */
 public record ServerRow(String name, String summary, Age age, List<ServerCard> cards, List<Arc> votes, List<Arc> cuts) {
@@ -53,18 +54,20 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
 
     private static String ensembleSummary(List<ServerState> servers) {
         String state = inRole(servers, Role.LEADER)
-                .map(leader -> leader + " leads")
-                .or(() -> inRole(servers, Role.STANDALONE).map(node -> "Standalone"))
+                .map(leader -> Texts.of("{0} leads", leader))
+                .or(() -> inRole(servers, Role.STANDALONE).map(node -> Texts.of("Standalone")))
                 .or(() -> inRole(servers, Role.LOOKING).map(node -> "Election in progress"))
                 .orElse("No leader");
-        return state + " · " + running(servers);
+        return Texts.of("{0} · {1}", state, running(servers));
     }
 
     private static String kafkaSummary(List<ServerState> servers) {
-        return inRole(servers, Role.ACTIVE_CONTROLLER)
-                        .map(node -> node + " is the active controller")
-                        .orElse("No active controller seen")
-                + " · " + running(servers);
+        return Texts.of(
+                "{0} · {1}",
+                inRole(servers, Role.ACTIVE_CONTROLLER)
+                        .map(node -> Texts.of("{0} is the active controller", node))
+                        .orElse("No active controller seen"),
+                running(servers));
     }
 
     private static Optional<NodeId> inRole(List<ServerState> servers, Role role) {
@@ -80,7 +83,7 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
                 .map(ServerState::sight)
                 .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
                 .count();
-        return running + " of " + servers.size() + " running";
+        return Texts.of("{0} of {1} running", running, servers.size());
     }
 
     private static List<Arc> votes(List<ServerState> servers) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import quorumbook.labs.text.Texts;
 
 /**
  * Each partition with a bar for each replica and each consumer group.
@@ -30,8 +31,9 @@ public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note)
         } else if (partitions.shown().isEmpty()) {
             note = "There are no topics yet.";
         } else if (partitions.hidden() > 0) {
-            note = DisplayText.count(partitions.hidden(), "more partition is", "more partitions are")
-                    + " not shown. /cluster lists all.";
+            note = Texts.of(
+                    "{0} not shown. /cluster lists all.",
+                    DisplayText.count(partitions.hidden(), "{0} more partition is", "{0} more partitions are"));
         }
         return new TopicsView(
                 ages.of(state.partitions()),
@@ -61,17 +63,19 @@ public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note)
         return new Block(
                 partition.name(),
                 partition.leader().isPresent()
-                        ? "leader " + Partitions.broker(partition.leader().getAsInt())
+                        ? Texts.of(
+                                "leader {0}",
+                                Partitions.broker(partition.leader().getAsInt()))
                         : "no leader",
-                "ISR " + inSync + " of " + partition.replicas().size(),
+                Texts.of("ISR {0} of {1}", inSync, partition.replicas().size()),
                 partition.leader().isEmpty() || inSync < partition.replicas().size(),
                 bars);
     }
 
     private static Bar replicaBar(Partitions.Replica replica, boolean leads, long longest) {
-        String numbers = "end " + offset(replica.logEnd()) + " · HW " + offset(replica.highWatermark());
+        String numbers = Texts.of("end {0} · HW {1}", offset(replica.logEnd()), offset(replica.highWatermark()));
         if (!replica.answered()) {
-            numbers = replica.logEnd().isPresent() ? "last seen: " + numbers : "no answer";
+            numbers = replica.logEnd().isPresent() ? Texts.of("last seen: {0}", numbers) : "no answer";
         }
         return new Bar(
                 Partitions.broker(replica.broker()),
@@ -87,12 +91,12 @@ public record TopicsView(Age age, Age groupAge, List<Block> blocks, String note)
         return new Bar(
                 group.group(),
                 highWatermark.isPresent()
-                        ? "lag " + Math.max(0, highWatermark.getAsLong() - group.committed())
+                        ? Texts.of("lag {0}", Math.max(0, highWatermark.getAsLong() - group.committed()))
                         : "lag ?",
                 "group",
                 percent(group.committed(), longest),
                 percent(highWatermark.orElse(0), longest),
-                "committed " + group.committed());
+                Texts.of("committed {0}", group.committed()));
     }
 
     private static String offset(OptionalLong offset) {

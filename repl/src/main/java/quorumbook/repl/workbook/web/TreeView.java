@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import quorumbook.labs.observe.StoredTree;
+import quorumbook.labs.text.Texts;
 
 /**
  * The znode tree with its kinds of znodes, ACLs and watches.
@@ -42,11 +42,13 @@ public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> not
         List<String> notes = new ArrayList<>();
         unplaced.entrySet().stream()
                 .limit(MAX_OTHER_WATCHES)
-                .forEach(watch -> notes.add(DisplayText.of(watch.getKey(), 2 * MAX_NAME)
-                        + " is not in this tree, and is " + watchers(watch.getValue(), learnerSessions) + "."));
+                .forEach(watch -> notes.add(Texts.of(
+                        "{0} is not in this tree, and is {1}.",
+                        DisplayText.of(watch.getKey(), 2 * MAX_NAME), watchers(watch.getValue(), learnerSessions))));
         if (watches.onChildren() > 0) {
-            notes.add(DisplayText.count(watches.onChildren(), "child watch", "child watches")
-                    + ". ZooKeeper does not report on which znodes.");
+            notes.add(Texts.of(
+                    "{0}. ZooKeeper does not report on which znodes.",
+                    DisplayText.count(watches.onChildren(), "{0} child watch", "{0} child watches")));
         }
         notes.add(tree.source());
         return new TreeView(ages.of(state.tree()), ages.of(state.watches()), lines, notes);
@@ -59,26 +61,30 @@ public record TreeView(Age age, Age watchAge, List<Line> lines, List<String> not
                 row.depth(),
                 path.equals("/") ? path : DisplayText.of(path.substring(path.lastIndexOf('/') + 1), MAX_NAME),
                 DisplayText.of(znode.preview(), StoredTree.PREVIEW_BYTES)
-                        + (znode.size() > StoredTree.PREVIEW_BYTES ? "… (" + znode.size() + " bytes)" : ""),
+                        + (znode.size() > StoredTree.PREVIEW_BYTES ? Texts.of("… ({0} bytes)", znode.size()) : ""),
                 znode.version() > 0 ? "v" + znode.version() : "",
-                znode.owner() == 0 ? znode.kind() : "ephemeral, owner " + session(znode.owner(), learnerSessions),
+                znode.owner() == 0
+                        ? znode.kind()
+                        : Texts.of("ephemeral, owner {0}", session(znode.owner(), learnerSessions)),
                 DisplayText.of(znode.acl(), 2 * MAX_NAME),
                 watchers.map(each -> watchers(each, learnerSessions)).orElse(""),
                 row.hiddenChildren() == 0
                         ? ""
-                        : DisplayText.count(row.hiddenChildren(), "child", "children") + " not shown");
+                        : Texts.of(
+                                "{0} not shown", DisplayText.count(row.hiddenChildren(), "{0} child", "{0} children")));
     }
 
     private static String watchers(WatchList.Watchers watchers, Set<Long> learnerSessions) {
         int others = watchers.count() - watchers.first().size();
-        return "watched by "
-                + watchers.first().stream()
+        return Texts.of(
+                "watched by {0}{1}",
+                watchers.first().stream()
                         .map(id -> session(id, learnerSessions))
-                        .collect(Collectors.joining(", "))
-                + (others > 0 ? " and " + others + " more" : "");
+                        .collect(Texts.joining(", ")),
+                others > 0 ? Texts.of(" and {0} more", others) : "");
     }
 
     private static String session(long id, Set<Long> learnerSessions) {
-        return "0x" + Long.toHexString(id) + (learnerSessions.contains(id) ? " (you)" : "");
+        return Texts.of(learnerSessions.contains(id) ? "0x{0} (you)" : "0x{0}", Long.toHexString(id));
     }
 }

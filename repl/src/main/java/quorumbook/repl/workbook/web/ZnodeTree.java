@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.observe.StoredTree;
+import quorumbook.labs.text.Texts;
 
 /**
  * The part of a znode tree that is drawn.
@@ -62,10 +63,10 @@ record ZnodeTree(String source, List<Row> rows) {
     /** What differs between two whole trees. */
     static List<Caption> changes(Map<String, StoredTree.Entry> before, Map<String, StoredTree.Entry> after) {
         return Stream.of(
-                        caption("created", after.keySet().stream().filter(path -> !before.containsKey(path))),
-                        caption("deleted", before.keySet().stream().filter(path -> !after.containsKey(path))),
+                        caption(Texts.of("created"), after.keySet().stream().filter(path -> !before.containsKey(path))),
+                        caption(Texts.of("deleted"), before.keySet().stream().filter(path -> !after.containsKey(path))),
                         caption(
-                                "changed",
+                                Texts.of("changed"),
                                 after.keySet().stream()
                                         .filter(path -> before.containsKey(path)
                                                 && !Objects.equals(before.get(path), after.get(path)))))
@@ -75,7 +76,9 @@ record ZnodeTree(String source, List<Row> rows) {
 
     private static Optional<Caption> caption(String verb, Stream<String> paths) {
         List<String> all = paths.toList();
-        String others = all.size() > 1 ? " and " + (all.size() - 1) + " more" : "";
-        return all.stream().findFirst().map(first -> new Caption(Caption.Kind.DATA, first + others + " " + verb));
+        String others = all.size() > 1 ? Texts.of(" and {0} more", all.size() - 1) : "";
+        return all.stream()
+                .findFirst()
+                .map(first -> new Caption(Caption.Kind.DATA, Texts.of("{0}{1} {2}", first, others, verb)));
     }
 }

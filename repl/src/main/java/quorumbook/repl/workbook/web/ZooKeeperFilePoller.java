@@ -18,6 +18,7 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.StoredTree;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.text.Texts;
 
 /** Reads votes, epochs and the znode tree from the servers' files, so no server notices it. Not thread-safe. */
 final class ZooKeeperFilePoller {
@@ -86,8 +87,9 @@ final class ZooKeeperFilePoller {
                 readTree(leader);
             } catch (TooLargeException e) {
                 tooLarge = true;
-                drawn = ZnodeTree.unavailable("The tree is not drawn: the data files of " + leader.node() + " exceed "
-                        + (MAX_BYTES >> 20) + " MB. Use zk ls.");
+                drawn = ZnodeTree.unavailable(Texts.of(
+                        "The tree is not drawn: the data files of {0} exceed {1} MB. Use zk ls.",
+                        leader.node(), MAX_BYTES >> 20));
             }
         }
         Optional<StoredTree> after = lastRead;
@@ -105,7 +107,8 @@ final class ZooKeeperFilePoller {
         Optional<StoredTree> tree = StoredTree.read(
                 Objects.requireNonNull(logs.get(node)).dataFiles(), file -> dataFile(node, file), committed);
         if (tree.isEmpty()) {
-            drawn = ZnodeTree.unavailable("The tree is not drawn: no snapshot of " + node + " was found. Use zk ls.");
+            drawn = ZnodeTree.unavailable(
+                    Texts.of("The tree is not drawn: no snapshot of {0} was found. Use zk ls.", node));
             return;
         }
         // The first zxid of an epoch is no transaction. Any other may be committed before the leader has written it.
@@ -113,8 +116,12 @@ final class ZooKeeperFilePoller {
         upToDateWith = complete ? Optional.of(leader) : Optional.empty();
         lastRead = tree;
         drawn = ZnodeTree.of(
-                "From the data files of " + node + ", up to zxid " + tree.get().zxid() + "."
-                        + (complete ? "" : " Later transactions are missing there."),
+                Texts.of(
+                        complete
+                                ? "From the data files of {0}, up to zxid {1}."
+                                : "From the data files of {0}, up to zxid {1}. Later transactions are missing there.",
+                        node,
+                        tree.get().zxid()),
                 tree.get().znodes());
     }
 

@@ -2,6 +2,7 @@
 
 const MESSAGE_MILLIS = 5000;
 const byId = id => document.getElementById(id);
+const texts = byId('message').dataset;
 
 /** The frame that is shown or being loaded; null while the page is live. */
 let frozenAt = null;
@@ -63,10 +64,10 @@ function say(text) {
 function updateControls() {
   const ids = frames();
   const frozen = frozenAt !== null;
-  const status = frozen ? `Frozen at ${byId('stage').dataset.time}` : '● Live';
+  const status = frozen ? texts.textFrozen.replace('{0}', byId('stage').dataset.time) : texts.textLive;
   document.body.dataset.mode = !connected ? 'offline' : frozen ? 'frozen' : 'live';
-  byId('mode').textContent = connected ? status : 'Disconnected. Type /web at the prompt.';
-  byId('freeze').textContent = frozen ? 'Go live' : 'Freeze';
+  byId('mode').textContent = connected ? status : texts.textDisconnected;
+  byId('freeze').textContent = frozen ? texts.textResume : texts.textFreeze;
   const position = byId('position');
   position.max = Math.max(0, ids.length - 1);
   position.value = frozen ? ids.findLastIndex(id => id <= frozenAt) : position.max;
@@ -98,7 +99,7 @@ async function freeze(id) {
     byId('events').querySelector('.current')?.scrollIntoView({ block: 'nearest' });
     updateControls();
   } catch {
-    say('The workbook does not answer.');
+    say(texts.textSilent);
     goLive();
   }
 }
@@ -119,14 +120,14 @@ function closeMenu(server) {
 
 async function act(button) {
   const server = button.closest('.server');
-  if (frozenAt !== null) return say('This is the past. Go live to act on a server.');
-  if (button.ariaDisabled === 'true') return say(`That does not apply to ${server.id} now.`);
+  if (frozenAt !== null) return say(texts.textPast);
+  if (button.ariaDisabled === 'true') return say(texts.textInapplicable.replace('{0}', server.id));
   closeMenu(server);
   const body = new URLSearchParams({ attempt: byId('heading').dataset.attempt, verb: button.dataset.verb, server: server.id });
   try {
     say(await (await fetch('action', { method: 'POST', body })).text());
   } catch {
-    say('The workbook does not answer.');
+    say(texts.textSilent);
   }
 }
 
@@ -179,6 +180,8 @@ function onUpdate({ data }) {
   patch(byId('heading'), page.getElementById('heading'));
   patch(byId('side'), page.getElementById('side'));
   if (lessonText().textContent !== text) lessonText().scrollTop = 0;
+  // The footer and this script's texts come with the whole page only.
+  if (byId('heading').dataset.language !== document.documentElement.lang) location.reload();
   if (frozenAt === null || attempt !== byId('heading').dataset.attempt) goLive();
   else updateControls();
 }

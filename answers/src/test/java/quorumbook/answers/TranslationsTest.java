@@ -1,0 +1,150 @@
+package quorumbook.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.Check;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.History;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Verdicts;
+import quorumbook.repl.course.translation.CatalogueUpdate;
+import quorumbook.repl.course.translation.CatalogueUpdate.Kind;
+import quorumbook.repl.course.translation.Extractor;
+import quorumbook.repl.course.translation.SourceText;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Recordings;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.rubric.Declared;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.Examined;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+
+/**
+ * Checks the catalogues, and replays the recordings in every language. The lists go to {@code target/translations}. The pseudo
+ * language translates every extracted text, so English that is left in it needs a change in the code, or a new recording.
+ */
+class TranslationsTest {
+    private static final Path LISTS = Answers.FOLDER.resolve("target/translations");
+    private static final Pattern ENGLISH =
+            Pattern.compile("(?<![\\w/.$-])(?!zk )[A-Za-z][a-z']*( [a-z']+(?![\\w(=-]))+");
+    private static final Results RESULTS =
+            new Results(Answers.BOOK, new Engine("0", "3", "4", "3", "processes", "none", "17"), Clock.systemUTC());
+    private static final List<String> TAGS =
+            Answers.BOOK.languages().tags().stream().skip(1).toList();
+    private static Map<String, List<SourceText>> english;
+    private static List<Translator> translators;
+
+    @BeforeAll
+    static void extract() throws IOException {
+        english = Extractor.extract(Answers.BOOK, Answers.HOME);
+        Map<String, String> pseudo = new HashMap<>();
+        english.values()
+                .forEach(texts -> texts.stream()
+                        .filter(text -> !text.isAnswer())
+                        .forEach(text -> pseudo.put(
+                                text.english(), text.english().replaceAll("(?<!\\$\\{)\\b[A-Za-z]+", "文字"))));
+        translators = Stream.concat(
+                        TAGS.stream().map(Answers.BOOK.languages()::load),
+                        Stream.of(new Translator("pseudo", pseudo, Map.of())))
+                .toList();
+    }
+
+    @Test
+    void translationsKeepTheirPlaceholdersAndMissingOnesAreOnlyListed() throws IOException {
+        assertThat(TAGS).contains("zh");
+        for (String tag : TAGS) {
+            CatalogueUpdate update = new CatalogueUpdate(Answers.HOME.resolve("lessons/po/" + tag), english);
+            Path list = AtomicFiles.write(LISTS.resolve(tag + "-entries.txt"), update.report(Kind.values()));
+            System.out.print(list + ": " + update.report());
+            assertThat(update.findings(Kind.INVALID)).isEmpty();
+        }
+    }
+
+    @Test
+    void aTranslatedLessonHasTheSameRunnableBlocksAndValues() {
+        for (LessonId id : Answers.BOOK.syllabus().lessons()) {
+            Lesson lesson = Answers.BOOK.lesson(id);
+            for (Translator translator : translators) {
+                assertThat(translator.lesson(lesson).runs()).isEqualTo(lesson.runs());
+                assertThat(translator.lesson(lesson).placeholders()).isEqualTo(lesson.placeholders());
+            }
+        }
+    }
+
+    @Test
+    void everyRecordingHasTheSameResultsAndPointsInEveryLanguage() throws IOException {
+        Map<String, List<String>> left = new HashMap<>();
+        List<Answer> answers = Answers.all();
+        for (Answer answer : answers) {
+            History history = Recordings.read(answer).run().history();
+            Scored expected = score(answer, Report.of(answer.lab(), history));
+            for (Translator translator : translators) {
+                try (Translator.Scope ignored = translator.selectForThread()) {
+                    Report report = Report.of(answer.lab(), history);
+                    Scored actual = score(answer, report);
+                    assertThat(actual.result().checks())
+                            .as(answer.id())
+                            .isEqualTo(expected.result().checks());
+                    assertThat(actual.points()).as(answer.id()).isEqualTo(expected.points());
+                    List<String> pages = left.computeIfAbsent(translator.language(), any -> new ArrayList<>());
+                    if (!answer.isRight()) {
+                        englishOn(report).ifPresent(phrases -> pages.add(answer.id() + ": " + phrases));
+                    }
+                }
+            }
+        }
+        long wrong = answers.stream().filter(answer -> !answer.isRight()).count();
+        for (Map.Entry<String, List<String>> each : left.entrySet()) {
+            AtomicFiles.write(
+                    LISTS.resolve(each.getKey() + "-english-left.txt"),
+                    "%d of %d pages have English phrases.\n%s\n"
+                            .formatted(each.getValue().size(), wrong, String.join("\n", each.getValue())));
+        }
+    }
+
+    private static Optional<String> englishOn(Report report) {
+        String page = new PageWriter(Look.plain()).text(Verdicts.page(report), Look.PROSE_COLUMNS);
+        return ENGLISH.matcher(page)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .reduce((one, other) -> one + " | " + other);
+    }
+
+    private static Scored score(Answer answer, Report report) {
+        AttemptResult result = RESULTS.judged(
+                Paper.of(answer.name(), answer.exercise(), answer.text(), answer.seed()),
+                new Examined(report, "", new TreeMap<>(), List.of(), Duration.ZERO, Spent.nothing(), Map.of()),
+                false);
+        List<Check> checks = answer.lab().checks();
+        Declared declared = new Declared(
+                checks.stream().map(Check::id).toList(),
+                checks.stream().filter(Check::isSafety).map(Check::id).collect(Collectors.toSet()));
+        return Rubric.plain(Map.of(result.exercise(), declared)).scored(result);
+    }
+}

@@ -1,0 +1,98 @@
+package quorumbook.labs.history;
+
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.text.Texts;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The optional field {@code templates} of an event: for each composed text, by its JSON pointer, the template and the arguments.
+ * The English text stays in its own field, and it alone is judged.
+ */
+final class StoredTemplates {
+    private static final String FIELD = "templates";
+    private static final String TEMPLATE = "template";
+    private static final String SEPARATOR = "separator";
+    private static final String ARGUMENTS = "arguments";
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    private StoredTemplates() {}
+
+    static void addTo(ObjectNode event) {
+        ObjectNode templates = JSON.objectNode();
+        collect(event, JsonPointer.empty(), false, templates);
+        if (!templates.isEmpty()) {
+            event.set(FIELD, templates);
+        }
+    }
+
+    private static void collect(JsonNode node, JsonPointer at, boolean isArgument, ObjectNode templates) {
+        if (node.isString() && write(node.stringValue(), isArgument) instanceof ObjectNode source) {
+            templates.set(at.toString(), source);
+        }
+        for (int index = 0; node.isArray() && index < node.size(); index++) {
+            collect(node.get(index), at.appendIndex(index), isArgument, templates);
+        }
+        node.properties()
+                .forEach(field -> collect(
+                        field.getValue(),
+                        at.appendProperty(field.getKey()),
+                        field.getKey().equals(ARGUMENTS),
+                        templates));
+    }
+
+    private static JsonNode write(String text, boolean isArgument) {
+        Texts.Source source = Texts.sourceOf(text).orElse(null);
+        if (source == null) {
+            return isArgument && Texts.isPhrase(text) ? JSON.objectNode().put(TEMPLATE, text) : JSON.stringNode(text);
+        }
+        List<JsonNode> arguments =
+                source.arguments().stream().map(each -> write(each, true)).toList();
+        if (source.isList() && arguments.stream().allMatch(JsonNode::isString)) {
+            return JSON.stringNode(text);
+        }
+        ObjectNode node =
+                JSON.objectNode().set(source.isList() ? SEPARATOR : TEMPLATE, write(source.template(), false));
+        if (!arguments.isEmpty()) {
+            node.putArray(ARGUMENTS).addAll(arguments);
+        }
+        return node;
+    }
+
+    /** Removes the field, and gives the texts their templates back. A template that gives another text is ignored. */
+    static void restore(ObjectNode event) {
+        JsonNode templates = event.path(FIELD);
+        event.remove(FIELD);
+        for (Map.Entry<String, JsonNode> field : templates.properties()) {
+            if (field.getKey().startsWith("/")) {
+                replace(event, JsonPointer.compile(field.getKey()), JSON.stringNode(read(field.getValue())));
+            }
+        }
+    }
+
+    private static void replace(ObjectNode event, JsonPointer at, JsonNode text) {
+        if (!event.at(at).equals(text)) {
+            return;
+        }
+        JsonNode parent = event.at(at.head());
+        if (parent instanceof ArrayNode array) {
+            array.set(at.last().getMatchingIndex(), text);
+        } else {
+            ((ObjectNode) parent).set(at.last().getMatchingProperty(), text);
+        }
+    }
+
+    private static String read(JsonNode node) {
+        if (!node.isObject()) {
+            return node.isString() ? node.stringValue() : "";
+        }
+        boolean isList = node.has(SEPARATOR);
+        List<String> arguments =
+                node.path(ARGUMENTS).valueStream().map(StoredTemplates::read).toList();
+        return new Texts.Source(read(node.path(isList ? SEPARATOR : TEMPLATE)), arguments, isList).text();
+    }
+}

@@ -1,0 +1,5 @@
+/** English texts that remember their templates, so that they can be translated when they are shown. */
+@NullMarked
+package quorumbook.labs.text;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,207 @@
+package quorumbook.repl.course.translation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Role;
+import quorumbook.lessons.Difficulty;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Syllabus;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.i18n.Paragraphs;
+import quorumbook.repl.i18n.TranslationException;
+
+/** Collects the English that a learner reads, by the name of its catalogue. A text that occurs again stays in its first catalogue. */
+public final class Extractor {
+    private static final String LABS = "labs/src/main/java/quorumbook/labs/";
+    private static final String REPL = "repl/src/main/java/quorumbook/repl/";
+    private static final String JTE = "repl/src/main/jte/";
+
+    /** A file belongs to the first area that matches its path. The other files have no text for learners. */
+    private static final List<Area> AREAS = List.of(
+            new Area("checks", LABS + "(\\w+\\.java|(kit|search|history|probe|text|program|output)/.*)"),
+            new Area("web", REPL + "workbook/web/.*|" + JTE + "web/.*"),
+            new Area("timeline", REPL + "page/timeline/.*|" + JTE + "timeline/.*"),
+            new Area("attempt", REPL + "attempt/.*"),
+            new Area("workbook", REPL + "(PromptLauncher|workbook/|page/|cli/terminal/|file/|i18n/Languages).*"),
+            new Area("help", "repl/src/main/resources/.*/help/.*"),
+            new Area("java-and-tools", REPL + "(engine|input)/.*"),
+            new Area("classroom", REPL + "classroom/(learner|protocol)/.*"),
+            new Area(
+                    "graded-page",
+                    REPL + "grading/(report/(ExercisePart|Standing|Plain)|rubric/(Score|Formula))\\.java|" + JTE
+                            + "report/.*"),
+            new Area(
+                    "servers",
+                    LABS + "(cluster/(?!config)|fault/|observe/|await/|workload/).*|" + REPL + "runtime/.*"));
+
+    private static final Pattern IN_TEMPLATE =
+            Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    private static final List<String> COMMON_ANSWERS = List.of("yes", "no", "none", "seconds", "milliseconds");
+
+    private final Map<String, List<SourceText>> catalogues = new LinkedHashMap<>();
+    private final Set<Map.Entry<String, Boolean>> seen = new HashSet<>();
+
+    private record Area(String name, Pattern paths) {
+        Area(String name, String paths) {
+            this("messages/" + name, Pattern.compile(paths));
+        }
+    }
+
+    private Extractor() {}
+
+    /** For a teacher's course, its own lessons and Java. For the built-in course, also the program's messages. */
+    public static Map<String, List<SourceText>> extract(Book book, Path home) throws IOException {
+        Extractor extractor = new Extractor();
+        if (book.course().isEmpty()) {
+            extractor.addProgram(home);
+        }
+        extractor.addSyllabus(book.syllabus());
+        Path root = book.course().map(CourseFolder::root).orElse(home);
+        Map<Path, List<SourceText>> java = JavaTexts.in(
+                book.course().isPresent()
+                        ? book.course().get().sources()
+                        : files(home.resolve(LABS + "zookeeper"), home.resolve(LABS + "kafka")));
+        for (LessonId id : book.syllabus().lessons()) {
+            if (book.lesson(id).source().startsWith(root)) {
+                extractor.addLesson(book, id, java);
+            }
+        }
+        java.values().forEach(texts -> extractor.add("messages/exercises", texts));
+        return extractor.catalogues;
+    }
+
+    private void addSyllabus(Syllabus syllabus) {
+        Stream<String> titles = syllabus.tracks().stream()
+                .flatMap(track -> Stream.concat(
+                        Stream.of(track.title()),
+                        track.chapters().stream().flatMap(chapter -> chapter.title().stream())));
+        add(
+                "syllabus",
+                titles.map(title -> new SourceText(title, false, Syllabus.FILE)).toList());
+    }
+
+    private void addLesson(Book book, LessonId id, Map<Path, List<SourceText>> java) {
+        String name = id.toString();
+        Paragraphs.ofLesson(book.lesson(id), collector(name, ""));
+        book.starter(id)
+                .ifPresent(starter -> Paragraphs.ofComments(starter, collector(name, "a comment in the starter")));
+        book.lab(id)
+                .map(lab -> lab.getClass().getPackageName().replace('.', '/'))
+                .ifPresent(folder -> java.forEach((file, texts) -> {
+                    if (file.resolveSibling("").endsWith(folder)) {
+                        add(name, texts);
+                    }
+                }));
+    }
+
+    private void addProgram(Path home) throws IOException {
+        if (!Files.isDirectory(home.resolve(REPL))) {
+            throw new TranslationException(
+                    "Translating the built-in course needs a checkout of the project. For your own course, add --course DIR.");
+        }
+        add(
+                "messages/checks",
+                COMMON_ANSWERS.stream()
+                        .map(word -> new SourceText(word, true, ""))
+                        .toList());
+        add(
+                "syllabus",
+                Stream.of(Difficulty.values())
+                        .map(each -> new SourceText(each.word(), false, "a difficulty"))
+                        .toList());
+        add(
+                "messages/servers",
+                Stream.of(Verb.values(), Condition.values(), Role.values(), Event.CallEnd.values())
+                        .flatMap(Stream::of)
+                        .map(Extractor::word)
+                        .toList());
+        List<Path> left = files(home.resolve(LABS), home.resolve("repl/src/main"));
+        for (Area area : AREAS) {
+            List<Path> files = left.stream()
+                    .filter(file -> area.paths()
+                            .matcher(portable(home.relativize(file)))
+                            .matches())
+                    .toList();
+            left.removeAll(files);
+            JavaTexts.in(ending(files, ".java")).values().forEach(texts -> add(area.name(), texts));
+            for (Path file : ending(files, ".md")) {
+                Paragraphs.ofMarkdown(Files.readString(file), collector(area.name(), ""));
+            }
+            for (Path file : ending(files, ".jte")) {
+                add(
+                        area.name(),
+                        IN_TEMPLATE
+                                .matcher(Files.readString(file))
+                                .results()
+                                .map(found -> new SourceText(
+                                        found.group(1).translateEscapes(),
+                                        false,
+                                        file.getFileName().toString()))
+                                .toList());
+            }
+        }
+    }
+
+    /** These constants are shown by their names. */
+    private static SourceText word(Enum<?> constant) {
+        return new SourceText(
+                constant.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                false,
+                constant.getDeclaringClass().getSimpleName());
+    }
+
+    private UnaryOperator<String> collector(String catalogue, String note) {
+        return text -> {
+            add(catalogue, List.of(new SourceText(text, false, note)));
+            return text;
+        };
+    }
+
+    private void add(String catalogue, List<SourceText> texts) {
+        for (SourceText text : texts) {
+            if (text.hasWords() && seen.add(Map.entry(text.english(), text.isAnswer()))) {
+                catalogues.computeIfAbsent(catalogue, any -> new ArrayList<>()).add(text);
+            }
+        }
+    }
+
+    private static List<Path> ending(List<Path> files, String extension) {
+        return files.stream()
+                .filter(file -> file.toString().endsWith(extension))
+                .toList();
+    }
+
+    private static List<Path> files(Path... folders) throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (Path folder : folders) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(java|jte|md)"))
+                        // These judge only the histories of an earlier release.
+                        .filter(file -> !file.getFileName().toString().matches("Revision\\d.*"))
+                        .sorted(Comparator.comparing(Extractor::portable))
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    private static String portable(Path path) {
+        return path.toString().replace('\\', '/');
+    }
+}

@@ -1,0 +1,159 @@
+package quorumbook.repl.course.translation;
+
+import com.sun.source.tree.AnnotationTree;
+import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ConditionalExpressionTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.SwitchExpressionTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.YieldTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the string literals of Java files that can be translated: phrases, and single words that are passed as text. Claims and
+ * phase names are plain literals in the authors' API, so no marker could find them.
+ */
+final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
+    private static final Pattern TAKES_TEXT =
+            Pattern.compile("(Message|Texts|Sentence)\\.of|Span\\.(?!code)\\w+|(.*\\.)?(table|actual|expected|busy)");
+    private static final Pattern TAKES_NO_TEXT = Pattern.compile(
+            "(Pattern|Note|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|AssertionError|String\\.format"
+                    + "|.*\\.(matches|replace|replaceAll|replaceFirst|split|equals|contains|startsWith|endsWith|indexOf|append|warn|debug)");
+    private static final Pattern PHRASE = Pattern.compile("(?:^|[ (])[A-Za-z][a-z']+[,.:;?!)]*(?: |$)");
+    private static final Pattern CODE = Pattern.compile(
+            "(?s)(zk |kafka-|import |void (?!.* and )|-|//).*(?<![a-z]\\.)|/\\w+( (\\{\\d}|--\\S+|[A-Z\\[]\\S*))*|.*(\\\\[sdwb]|%[sd]|\\);).*");
+    private static final Pattern ANSWER_WORD = Pattern.compile("[a-z]+(-[a-z]+)*");
+    private static final int MAX_NOTE = 160;
+
+    private final String file;
+    private final List<SourceText> texts = new ArrayList<>();
+
+    private JavaTexts(String file) {
+        this.file = file;
+    }
+
+    static Map<Path, List<SourceText>> in(List<Path> sources) throws IOException {
+        Map<Path, List<SourceText>> found = new LinkedHashMap<>();
+        if (sources.isEmpty()) {
+            return found;
+        }
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
+            for (CompilationUnitTree unit : task.parse()) {
+                Path path = files.asPath(unit.getSourceFile());
+                JavaTexts scanner = new JavaTexts(path.getFileName().toString());
+                scanner.scan(unit, null);
+                found.put(path, scanner.texts);
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public @Nullable Void visitAnnotation(AnnotationTree annotation, @Nullable Void unused) {
+        return null;
+    }
+
+    /** The parser has already joined literals that are added to each other. */
+    @Override
+    public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
+        if (literal.getValue() instanceof String text) {
+            TreePath value = getCurrentPath();
+            while (passesOn(value.getParentPath().getLeaf())) {
+                value = value.getParentPath();
+            }
+            if (isText(text, value)) {
+                texts.add(new SourceText(text, false, note(literal, value.getParentPath())));
+            }
+            addAnswerWords(text, value);
+        }
+        return null;
+    }
+
+    private static boolean passesOn(Tree tree) {
+        return tree instanceof ConditionalExpressionTree
+                || tree instanceof ParenthesizedTree
+                || tree instanceof CaseTree
+                || tree instanceof YieldTree
+                || tree instanceof SwitchExpressionTree
+                || callee(tree).equals("List.of");
+    }
+
+    private static boolean isText(String text, TreePath value) {
+        Tree user = value.getParentPath().getLeaf();
+        if (user instanceof BinaryTree
+                || user instanceof MemberSelectTree
+                || TAKES_NO_TEXT.matcher(callee(user)).matches()) {
+            return false;
+        }
+        boolean isMarked =
+                isFirstArgument(value) && TAKES_TEXT.matcher(callee(user)).matches();
+        if (isMarked && !text.matches("(?s)(/|zk |kafka-).*")) {
+            return true;
+        }
+        return text.contains(" ")
+                && PHRASE.matcher(text).find()
+                && !CODE.matcher(text).matches();
+    }
+
+    private static boolean isFirstArgument(TreePath value) {
+        return value.getParentPath().getLeaf() instanceof MethodInvocationTree call
+                && call.getArguments().indexOf(value.getLeaf()) == 0;
+    }
+
+    /** The words of {@code oneOf("a", "b")}, and those that a form such as "a, b or c" lists. */
+    private void addAnswerWords(String text, TreePath value) {
+        String callee = callee(value.getParentPath().getLeaf());
+        if (callee.equals("AnswerType.oneOf") || (callee.equals("AnswerType.of") && isFirstArgument(value))) {
+            Stream.of(text.split(", | or |^(some|one) of "))
+                    .filter(ANSWER_WORD.asMatchPredicate())
+                    .forEach(word -> texts.add(new SourceText(word, true, file)));
+        }
+    }
+
+    private static String callee(Tree tree) {
+        if (tree instanceof MethodInvocationTree call) {
+            return call.getMethodSelect() instanceof MemberSelectTree member
+                            && !(member.getExpression() instanceof IdentifierTree)
+                    ? "." + member.getIdentifier()
+                    : call.getMethodSelect().toString();
+        }
+        return tree instanceof NewClassTree creation ? creation.getIdentifier().toString() : "";
+    }
+
+    /** The call with its arguments. For a span, it is the whole line, since the span may be part of a sentence. */
+    private String note(LiteralTree literal, TreePath user) {
+        Tree shown = (callee(user.getLeaf()).startsWith("Span.") ? user.getParentPath() : user).getLeaf();
+        if (!(shown instanceof MethodInvocationTree call)) {
+            return file;
+        }
+        String arguments =
+                call.getArguments().toString().replace(literal.toString(), "_").replace("Span.", "");
+        String note = "%s: %s(%s)".formatted(file, callee(call), arguments).replaceAll("\\s+", " ");
+        return note.substring(0, Math.min(note.length(), MAX_NOTE)).strip();
+    }
+}

@@ -1,0 +1,47 @@
+package quorumbook.repl.course.translation;
+
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import quorumbook.repl.i18n.PoFiles;
+
+/** What a translation must keep of its English text. */
+final class TranslationLint {
+    private static final Pattern CODE_OR_LINK = Pattern.compile("`[^`\n]+`|]\\([^)]+\\)");
+
+    private TranslationLint() {}
+
+    static Optional<String> problem(String english, String translation) {
+        if (!PoFiles.placeholders(english).equals(PoFiles.placeholders(translation))) {
+            return Optional.of("The translation must have the placeholders %s, but has %s."
+                    .formatted(PoFiles.placeholders(english), PoFiles.placeholders(translation)));
+        }
+        if (english.startsWith("|") && bars(english) != bars(translation)) {
+            return Optional.of("The translation must have as many table cells.");
+        }
+        if (showsAsterisks(translation) && !showsAsterisks(english)) {
+            return Optional.of("Markdown does not make the translation bold. Put punctuation outside the asterisks.");
+        }
+        return CODE_OR_LINK
+                .matcher(english)
+                .results()
+                .map(MatchResult::group)
+                .filter(code -> !translation.contains(code))
+                .findFirst()
+                .map("The translation must contain %s."::formatted);
+    }
+
+    private static long bars(String row) {
+        return row.chars().filter(each -> each == '|').count();
+    }
+
+    private static boolean showsAsterisks(String markdown) {
+        return markdown.contains("**")
+                && HtmlRenderer.builder()
+                        .build()
+                        .render(Parser.builder().build().parse(markdown))
+                        .contains("**");
+    }
+}

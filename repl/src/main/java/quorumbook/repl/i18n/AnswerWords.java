@@ -1,0 +1,38 @@
+package quorumbook.repl.i18n;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Turns the translated words of a prediction into the English ones that are stored and judged. */
+public final class AnswerWords {
+    private static final int MAX_READINGS = 256;
+
+    private AnswerWords() {}
+
+    /** One word may stand for several English ones, such as "no" and "none", so the question chooses among the readings. */
+    public static String inEnglish(Translator translator, String answer, Predicate<String> isReadable) {
+        if (isReadable.test(answer)) {
+            return answer;
+        }
+        List<String> readings = List.of("");
+        for (String word : answer.split("[\\s,，、；。\u3000]+|(?<=\\d)(?=\\p{IsHan})", -1)) {
+            List<String> meanings = meanings(translator, word);
+            readings = readings.stream()
+                    .flatMap(before -> meanings.stream().map(meaning -> (before + " " + meaning).strip()))
+                    .limit(MAX_READINGS)
+                    .toList();
+        }
+        return readings.stream().filter(isReadable).findFirst().orElse(answer);
+    }
+
+    private static List<String> meanings(Translator translator, String word) {
+        List<String> meanings = translator.answers().entrySet().stream()
+                .filter(entry ->
+                        Stream.of(entry.getValue().split("\\s*\\|\\s*")).anyMatch(word::equalsIgnoreCase))
+                .map(Map.Entry::getKey)
+                .toList();
+        return meanings.isEmpty() ? List.of(word) : meanings;
+    }
+}

@@ -1,0 +1,63 @@
+package quorumbook.repl.i18n;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.io.AtomicFiles;
+
+/** The language that an interactive prompt remembers, in the user's data folder. */
+public record LanguageSetting(Path data) {
+    /** The language that the command line or the environment asks for. A script uses no other. */
+    public static Optional<String> requested(Optional<String> option, Map<String, String> environment) {
+        String variable = environment.getOrDefault("QUORUMBOOK_LANG", "");
+        return option.isPresent() || variable.isBlank() ? option : Optional.of(variable);
+    }
+
+    /** The remembered language, or else the locale's, or else English. */
+    public String preferred(Languages languages, Map<String, String> environment) {
+        for (String name : List.of(remembered(), locale(environment))) {
+            Optional<String> tag = name.isBlank() ? Optional.empty() : languages.find(name);
+            if (tag.isPresent()) {
+                return tag.get();
+            }
+        }
+        return Translator.ENGLISH.language();
+    }
+
+    /** The JVM ignores these variables if their locale is not installed. Windows has none of them. */
+    private static String locale(Map<String, String> environment) {
+        for (String name : List.of("LC_ALL", "LC_MESSAGES", "LANG")) {
+            String value = environment.getOrDefault(name, "");
+            if (!value.isBlank()) {
+                return value;
+            }
+        }
+        return Locale.getDefault(Locale.Category.DISPLAY).toString();
+    }
+
+    private String remembered() {
+        try {
+            return Files.exists(file()) ? Files.readString(file()) : "";
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    /** Returns whether it could be saved. */
+    public boolean remember(Translator translator) {
+        try {
+            AtomicFiles.write(file(), translator.language() + "\n");
+            return true;
+        } catch (IOException unwritable) {
+            return false;
+        }
+    }
+
+    private Path file() {
+        return data.resolve("language");
+    }
+}

@@ -1,0 +1,90 @@
+package quorumbook.repl.i18n;
+
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+
+/**
+ * Replaces each unit of translation in a document. Extracting and translating both use it, so they agree on the keys. A key has no
+ * line breaks, so wrapping an English paragraph anew keeps its translation.
+ */
+public final class Paragraphs {
+    private static final String MARKER = "(?:#{1,6}|[-*+>]|\\d{1,2}\\.) +";
+    private static final Pattern MARKDOWN = Pattern.compile(
+            "^ *(?<fence>`{3,}|~{3,})(?<info>[^`\n]*)\n(?<code>(?s:.*?))\n? *\\k<fence> *$" + "|^ *(?:" + MARKER
+                    + ")?(?<text>(?<=# ).+|\\|.*|\\S.*(?:\n(?! *(?:" + MARKER + "|\\||```|~~~)) *\\S.*)*+)",
+            Pattern.MULTILINE);
+
+    /** Skips strings. A comment goes on in the next line, unless that begins a TODO. */
+    private static final Pattern COMMENT = Pattern.compile(
+            "\"(?:[^\"\\\\\n]++|\\\\.)*+\"|(?<start>^ *// |// )(?<text>.+(?:\n\\k<start>(?!TODO).+)*+)",
+            Pattern.MULTILINE);
+
+    private Paragraphs() {}
+
+    /** Runnable blocks stay as they are. */
+    public static Lesson ofLesson(Lesson lesson, UnaryOperator<String> replace) {
+        return new Lesson(
+                lesson.id(),
+                replace.apply(lesson.title()),
+                lesson.blocks().stream().map(block -> ofBlock(block, replace)).toList(),
+                lesson.source(),
+                lesson.cluster());
+    }
+
+    private static Block ofBlock(Block block, UnaryOperator<String> replace) {
+        if (block instanceof Block.Prose prose) {
+            return new Block.Prose(ofMarkdown(prose.markdown(), replace), block.line());
+        }
+        if (block instanceof Block.Predict predict) {
+            return new Block.Predict(predict.id(), ofMarkdown(predict.question(), replace), block.line());
+        }
+        if (block instanceof Block.CheckHints hints) {
+            return new Block.CheckHints(
+                    hints.check(),
+                    hints.rungs().stream()
+                            .map(hint -> ofMarkdown(hint, replace))
+                            .toList(),
+                    block.line());
+        }
+        return block;
+    }
+
+    /** The units are paragraphs, headings, list items, table rows, whole {@code text} blocks, and comments in {@code java} blocks. */
+    public static String ofMarkdown(String markdown, UnaryOperator<String> replace) {
+        Matcher unit = MARKDOWN.matcher(markdown.replace("\r\n", "\n"));
+        return unit.replaceAll(any -> {
+            if (unit.group("fence") == null) {
+                String key = unit.group("text").replaceAll(" *\n *", " ");
+                String text = replace.apply(key);
+                return text.equals(key) ? "$0" : with(unit, "text", text);
+            }
+            return switch (unit.group("info").strip()) {
+                case "text" -> with(unit, "code", replace.apply(unit.group("code")));
+                case "java" -> with(unit, "code", ofComments(unit.group("code"), replace));
+                default -> "$0";
+            };
+        });
+    }
+
+    /** The units are line comments. Each line of a translation becomes a comment. */
+    public static String ofComments(String java, UnaryOperator<String> replace) {
+        Matcher unit = COMMENT.matcher(java.replace("\r\n", "\n"));
+        return unit.replaceAll(any -> {
+            if (unit.group("text") == null) {
+                return "$0";
+            }
+            String key = unit.group("text").replaceAll("\n *// +", " ");
+            String text = replace.apply(key);
+            return text.equals(key) ? "$0" : with(unit, "text", text.replace("\n", "\n" + unit.group("start")));
+        });
+    }
+
+    private static String with(Matcher unit, String group, String text) {
+        return Matcher.quoteReplacement(new StringBuilder(unit.group())
+                .replace(unit.start(group) - unit.start(), unit.end(group) - unit.start(), text)
+                .toString());
+    }
+}

@@ -1,0 +1,123 @@
+package quorumbook.repl.i18n;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Lesson;
+
+/** One language. Only code that shows text uses it, so no verdict and no stored text depends on the language. */
+public final class Translator {
+    public static final Translator ENGLISH = new Translator("en", Map.of(), Map.of());
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("( ?)\\{(\\d)}( ?)");
+    private static final ThreadLocal<@Nullable Translator> OF_THREAD = new ThreadLocal<>();
+    private static volatile Translator ofPrompt = ENGLISH;
+
+    private final String language;
+    private final Map<String, String> texts;
+    private final Map<String, String> answers;
+
+    /** @param answers for an English word of a prediction, the words that mean it, separated by {@code |} */
+    public Translator(String language, Map<String, String> texts, Map<String, String> answers) {
+        this.language = language;
+        this.texts = texts;
+        this.answers = answers;
+    }
+
+    /** The language in which this thread shows text. */
+    public static Translator current() {
+        return Objects.requireNonNullElse(OF_THREAD.get(), ofPrompt);
+    }
+
+    /** Makes this the language of all threads. */
+    public void select() {
+        ofPrompt = this;
+    }
+
+    /** Makes this the language of this thread, until the result is closed. */
+    public Scope selectForThread() {
+        Translator outer = OF_THREAD.get();
+        OF_THREAD.set(this);
+        return () -> OF_THREAD.set(outer);
+    }
+
+    public interface Scope extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** A BCP 47 tag. */
+    public String language() {
+        return language;
+    }
+
+    public boolean isEnglish() {
+        return texts.isEmpty();
+    }
+
+    Map<String, String> answers() {
+        return answers;
+    }
+
+    /** Translates a literal, or a text that {@link Texts} composed. Any other text stays as it is. */
+    public String text(String text) {
+        return !isEnglish() && Texts.isLiteral(text) ? lookUp(text) : value(text);
+    }
+
+    /** Like {@link #text}, for a place where a single word may be an id or a value. */
+    public String value(String text) {
+        if (isEnglish()) {
+            return text;
+        }
+        return Texts.sourceOf(text).map(this::compose).orElseGet(() -> Texts.isPhrase(text) ? lookUp(text) : text);
+    }
+
+    private String compose(Texts.Source source) {
+        List<String> arguments = source.arguments().stream().map(this::value).toList();
+        if (source.isList()) {
+            return String.join(lookUp(source.template()), arguments);
+        }
+        String template =
+                Texts.sourceOf(source.template()).map(this::compose).orElseGet(() -> lookUp(source.template()));
+        return PLACEHOLDER.matcher(template).replaceAll(found -> {
+            int index = Integer.parseInt(found.group(2));
+            if (index >= arguments.size()) {
+                return found.group();
+            }
+            // Chinese has spaces around Latin words only, and a translator cannot know what an argument will be.
+            String argument = arguments.get(index);
+            boolean joinsLeft = isHan(template, found.start() - 1) && isHan(argument, 0);
+            boolean joinsRight = isHan(argument, argument.length() - 1) && isHan(template, found.end());
+            return Matcher.quoteReplacement(
+                    (joinsLeft ? "" : found.group(1)) + argument + (joinsRight ? "" : found.group(3)));
+        });
+    }
+
+    private static boolean isHan(String text, int index) {
+        return index >= 0 && index < text.length() && Character.isIdeographic(text.charAt(index));
+    }
+
+    /** Translates a text that is known to be ours, and keeps the white space around it. */
+    public String lookUp(String english) {
+        String key = english.strip();
+        String translated = texts.get(key);
+        return translated == null ? english : english.replace(key, translated);
+    }
+
+    public String markdown(String english) {
+        return isEnglish() ? english : Paragraphs.ofMarkdown(english, this::lookUp);
+    }
+
+    public String comments(String java) {
+        return isEnglish() ? java : Paragraphs.ofComments(java, this::lookUp);
+    }
+
+    /** @param lesson before its values are filled in */
+    public Lesson lesson(Lesson lesson) {
+        return isEnglish() ? lesson : Paragraphs.ofLesson(lesson, this::lookUp);
+    }
+}

@@ -1,0 +1,66 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.List;
+import java.util.Locale;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.LanguageSetting;
+import quorumbook.repl.i18n.TranslationException;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.Workbook;
+
+/** Lists the languages, or switches to one. The attempt goes on. */
+final class LanguageCommand implements CommandHandler<Workbook> {
+    @Override
+    public List<String> choices(Workbook workbook, Words before) {
+        return before.isEmpty() ? workbook.book().languages().tags() : List.of();
+    }
+
+    @Override
+    public Reply run(Workbook workbook, Words words) {
+        List<String> tags = workbook.book().languages().tags();
+        Page.Writing page = Page.writing();
+        if (words.isEmpty()) {
+            page.table(
+                    List.of(),
+                    tags.stream()
+                            .map(tag -> List.of(Span.code("/language " + tag), Span.plain(ownName(tag))))
+                            .toList());
+            return Reply.done(page.line(current()).done());
+        }
+        String name = tags.stream()
+                .filter(tag -> ownName(tag).equalsIgnoreCase(words.text()))
+                .findFirst()
+                .orElse(words.text());
+        try {
+            workbook.book().languages().load(name).select();
+        } catch (TranslationException e) {
+            return Reply.refused(String.valueOf(e.getMessage()));
+        }
+        page.line(current());
+        if (workbook.screen().isAttended()) {
+            if (!new LanguageSetting(Places.ofThisUser().data()).remember(Translator.current())) {
+                page.line(Span.warning("The choice could not be saved, so it lasts until you leave."));
+            }
+            if (workbook.playground().isEmpty()) {
+                page.gap().markdown(workbook.lesson().reading().text());
+            }
+        }
+        return Reply.done(page.done());
+    }
+
+    private static Span current() {
+        return Span.good(
+                Texts.of("The language is {0}.", ownName(Translator.current().language())));
+    }
+
+    private static String ownName(String tag) {
+        Locale locale = Locale.forLanguageTag(tag);
+        return locale.getDisplayName(locale);
+    }
+}

@@ -1,0 +1,50 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.LessonSearch;
+
+@Isolated("the prompt's language is that of all threads")
+class LanguageCommandTest extends AtThePrompt {
+    @AfterEach
+    void backToEnglish() {
+        Translator.ENGLISH.select();
+    }
+
+    @Test
+    void switchingKeepsTheAttemptAndThePlaceInTheLesson() {
+        dialogue.submit("/next");
+        AttemptSession session = workbook.session();
+        String english = workbook.lesson().reading().text();
+
+        assertThat(dialogue.submit("/language 中文")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/language xx")).isEqualTo(Turn.FAILED);
+        assertThat(Translator.current().language()).isEqualTo("zh");
+        dialogue.submit("/language en");
+
+        assertThat(workbook.session()).isSameAs(session);
+        assertThat(workbook.lesson().reading().text()).isEqualTo(english);
+    }
+
+    @Test
+    void searchFindsTranslatedAndEnglishWords() {
+        LessonId tree = LessonId.of("zookeeper/tree");
+        String title = workbook.book().title(tree);
+        new Translator("zh", Map.of(title, "一棵树"), Map.of()).select();
+
+        for (String words : List.of("棵树", title)) {
+            assertThat(LessonSearch.find(workbook.book(), List.of(words)))
+                    .map(hit -> hit.lesson().id())
+                    .contains(tree);
+        }
+    }
+}
