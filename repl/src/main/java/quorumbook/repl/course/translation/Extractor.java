@@ -131,6 +131,10 @@ public final class Extractor {
                         .flatMap(Stream::of)
                         .map(Extractor::word)
                         .toList());
+        addAreas(home);
+    }
+
+    private void addAreas(Path home) throws IOException {
         List<Path> left = files(home.resolve(LABS), home.resolve("repl/src/main"));
         for (Area area : AREAS) {
             List<Path> files = left.stream()
