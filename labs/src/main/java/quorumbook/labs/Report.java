@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.text.Texts;
 
 /** What one trial came to: a verdict for each declared check, in their order, and the history they rest on. */
 public record Report(LabId lab, long seed, List<Judged> judged, History history) {
@@ -29,7 +30,8 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
 
     private static Verdict judge(Check check, History history, Map<String, Verdict> said) {
         if (check.needs().isPresent() && !(said.get(check.needs().get()) instanceof Verdict.Pass)) {
-            return new Verdict.Skipped("judged once '" + check.needs().get() + "' holds");
+            return new Verdict.Skipped(
+                    Texts.of("judged once '{0}' holds", check.needs().get()));
         }
         try {
             return check.judge().apply(history);
