@@ -66,6 +66,8 @@
         <fastexcel.version>0.20.2</fastexcel.version>
         <!-- Reads and writes gettext catalogues; loaded only for a language other than English. -->
         <jgettext.version>0.15.1</jgettext.version>
+        <!-- commons-compress needs it for the LZMA in 7z archives. -->
+        <xz.version>1.10</xz.version>
         <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
         <juniversalchardet.version>2.5.2</juniversalchardet.version>
         <!-- Instruments the learner's classes for the fault search. -->
@@ -285,6 +287,16 @@
                 <groupId>org.dhatim</groupId>
                 <artifactId>fastexcel</artifactId>
                 <version>${fastexcel.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.dhatim</groupId>
+                <artifactId>fastexcel-reader</artifactId>
+                <version>${fastexcel.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.tukaani</groupId>
+                <artifactId>xz</artifactId>
+                <version>${xz.version}</version>
             </dependency>
         </dependencies>
     </dependencyManagement>

@@ -57,6 +57,9 @@ record CopyLicences(Path table, Path texts) {
                 .filter(columns -> Stream.of(columns[0].split(" ")).anyMatch(start -> jar.startsWith(start + "-")))
                 .findFirst()
                 .orElseThrow(() -> new IOException(jar + ".jar has no licence text. Add its licence to " + table));
+        if (row.length == 1) {
+            return;
+        }
         StringBuilder text = new StringBuilder();
         for (String licence : row[1].split(" ")) {
             Path folder = texts.resolve(licence);

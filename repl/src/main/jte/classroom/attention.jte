@@ -16,7 +16,7 @@
                             <b><bdi>${hand.name()}</bdi></b> <span class="time">${hand.waiting()}</span>
                             <button id="lower-${hand.learner()}" data-lower="${hand.learner()}" aria-label="Done: lower the hand of ${hand.name()}">Done</button>
                         </p>
-                        <p class="question"><bdi>${hand.question()}</bdi></p>
+                        <p class="question"><button id="answer-${hand.learner()}" data-answer="${hand.learner()}" aria-label="Answer ${hand.name()}">Answer</button><bdi>${hand.question()}</bdi></p>
                         @if(!hand.lesson().equals(board.focus()))
                             <p class="detail">in ${hand.lesson()}</p>
                         @endif
@@ -65,4 +65,5 @@
             @endif
         </section>
     @endif
+    @template.classroom.enrolment(board.enrolment())
 </div>

@@ -17,7 +17,7 @@
             <li><span class="symbol handed-in" aria-hidden="true"></span> <b>${board.handedIn()}</b> handed in</li>
         </ul>
     </div>
-    <p class="headcount"><b>${board.connected()}</b> of ${board.learners()} connected</p>
+    <p class="headcount"><b>${board.connected()}</b> of ${board.learners()} connected${board.enrolment().joiningClosed() ? ", joining is closed" : ""}</p>
 </section>
 @template.classroom.attention(board)
 @template.classroom.discussion(board)

@@ -1,10 +1,14 @@
 @import quorumbook.repl.classroom.view.CellState
 @import quorumbook.repl.classroom.view.Dashboard
+@import quorumbook.repl.grading.term.Assignment
 @param Dashboard board
 !{var grid = board.grid();}
 <section id="grid" class="panel" aria-label="Learners and exercises">
+    @if(grid.assignment().isPresent())
+        <h2 id="assignment"><bdi>${grid.assignment().get().name()}</bdi> <small>due ${Assignment.format(grid.assignment().get().due())}</small></h2>
+    @endif
     <div id="grid-scroll" tabindex="0" role="group" aria-label="Grid, scrollable">
-        <table style="--columns: ${grid.columns().size()}">
+        <table class="${grid.columns().size() <= 6 ? "few" : ""}" style="--columns: ${grid.columns().size()}">
             <colgroup>
                 <col class="learner">
                 @for(var column : grid.columns())<col class="${column.inFocus() ? "in-focus" : ""}">@endfor
@@ -22,7 +26,7 @@
             <tbody>
             @for(var row : grid.rows())
                 <%-- One line per row: white space between thousands of cells would double the page. --%>
-                <tr id="row-${row.key()}"><th scope="row"><div class="person"><bdi>${row.name()}</bdi>@if(!row.flag().isEmpty())<span class="flag ${row.flag()}">${row.flagText()}</span>@endif</div></th>@for(var cell : row.cells())<td class="${cell.cssClass()}" title="${cell.description()}">${cell.symbol()}</td>@endfor</tr>
+                <tr id="row-${row.key()}"><th scope="row" data-learner="${row.key()}"><div class="person"><bdi>${row.name()}</bdi>@if(!row.flag().isEmpty())<span class="flag ${row.flag()}">${row.flagText()}</span>@endif</div></th>@for(var cell : row.cells())<td class="${cell.cssClass()}" title="${cell.description()}">${cell.symbol()}</td>@endfor</tr>
             @endfor
             </tbody>
         </table>

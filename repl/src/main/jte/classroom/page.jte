@@ -26,6 +26,7 @@
         </select>
     </label>
     <a id="mode" class="button" href="${projector ? "./" : "?projector"}">${projector ? "Show names" : "Projector mode"}</a>
+    @if(!projector)<button id="learners" data-learner="0">Learners</button>@endif
 </header>
 <p id="offline" role="alert" hidden>This page is out of date: <code>quorumbook classroom</code> does not answer. It reconnects by itself.</p>
 <main id="dashboard">@template.classroom.dashboard(page.dashboard())</main>
@@ -38,5 +39,18 @@
     <p id="status" role="status"></p>
     <p class="disclaimer">Verdicts are self-reported by the workbooks. They are not grades.</p>
 </footer>
+<dialog aria-labelledby="dialog-title">
+    <div id="dialog-content"></div>
+    <form method="dialog"><p id="dialog-status" role="status"></p><button>Close</button></form>
+</dialog>
+<template id="answer-form">
+    <h2 id="dialog-title"></h2>
+    <p class="question"></p>
+    <form id="answer">
+        <label for="answer-text">Answer</label>
+        <input id="answer-text" name="body" maxlength="${Limits.MESSAGE_LENGTH}" autocomplete="off" required>
+        <button>Send</button>
+    </form>
+</template>
 </body>
 </html>

@@ -16,5 +16,8 @@
     @template.report.verdict(standing)
     @if(!score.isForAPerson())<span class="points">${score.shortly()}</span>@endif
     </a>
+    @for(var label : scored.get().adjustment().labels())
+        <small class="adjusted" title="${scored.get().adjustment().text()}">${label}</small>
+    @endfor
 @endif
 </td>

@@ -14,10 +14,16 @@
     <h2 id="${exercise.anchor()}">@template.report.badge(Standing.of(result.verdict())) ${Plain.cut(Texts.of(exercise.title()), 200)} <code>${exercise.id()}</code></h2>
     <p class="score">${Score.of(scored).sentence()}</p>
     <p class="about">${part.about()}</p>
+    @for(var note : scored.adjustment().notes())
+        <p class="remark limit">${note.toString()}</p>
+    @endfor
+    @if(!scored.adjustment().comment().isEmpty())
+        <p class="remark limit"><b>Your teacher:</b> <bdi>${scored.adjustment().comment()}</bdi></p>
+    @endif
     @if(scored.points().capped().isPresent())
         <p class="remark limit">${scored.points().capped().get()}</p>
     @endif
-    @if(result.verdict() == Outcome.UNKNOWN)
+    @if(result.verdict() == Outcome.UNKNOWN && scored.isForAPerson())
         <p class="remark unknown">${Texts.of("We could not tell, and that is not the learner's fault. It is for a person to look at; nothing is charged.")}</p>
     @endif
     @if(result.trouble().isPresent())

@@ -9,10 +9,15 @@
 @template.report.layout(title = name, engines = page.engines(), body = @`
     <a class="skip" href="#exercises">${Texts.of("To the exercises")}</a>
     <header>
-        <nav><a href="../index.html">${Texts.of("The class")}</a></nav>
+        @if(page.classPage().isPresent())<nav><a href="${page.classPage().get()}">${Texts.of("The class")}</a></nav>@endif
         <h1><bdi>${name}</bdi></h1>
         @if(!book.name(learner).equals(learner))<p class="about"><code>${Plain.cut(learner, 80)}</code></p>@endif
         <div class="summary">@template.report.tally(book.tally(learner))<p class="score">${book.score(learner).sentence()}</p></div>
+        @for(var assignment : book.assignments())
+            @if(book.score(learner, assignment).max().signum() > 0)
+                <p class="about"><b><bdi>${assignment.name()}</bdi></b>: ${book.score(learner, assignment).sentence()}</p>
+            @endif
+        @endfor
     </header>
     <main id="exercises" tabindex="-1">
         <nav aria-label="${Texts.of("Exercises")}"><ul class="contents">

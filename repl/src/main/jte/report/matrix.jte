@@ -24,6 +24,9 @@
             @for(var track : book.tracks().entrySet())
                 <th scope="colgroup" class="track" colspan="${track.getValue().size()}">${track.getKey()}</th>
             @endfor
+            @for(var assignment : book.assignments())
+                <th scope="col" rowspan="2" class="number"><bdi>${assignment.name()}</bdi></th>
+            @endfor
             <th scope="col" rowspan="2" class="number">Passed</th>
             <th scope="col" rowspan="2" class="number">Points</th>
         </tr>
@@ -36,6 +39,9 @@
             <th scope="row" class="who">Passed</th>
             @for(var exercise : columns)
                 <td class="${trackStarts.contains(exercise) ? "first" : ""}"><span>${book.tally(exercise).getOrDefault(Standing.PASS, 0)}/${book.learners().size()}</span></td>
+            @endfor
+            @for(var assignment : book.assignments())
+                <td class="number">of ${Score.plain(book.score(book.learners().get(0), assignment).max())}</td>
             @endfor
             <td class="number">${book.tally().getOrDefault(Standing.PASS, 0)}/${book.learners().size() * columns.size()}</td>
             <td class="number">of ${Score.plain(book.mostPoints())}</td>
@@ -50,6 +56,9 @@
                 </th>
                 @for(var exercise : columns)
                     @template.report.cell(page, learner, exercise, trackStarts.contains(exercise))
+                @endfor
+                @for(var assignment : book.assignments())
+                    <td class="number">${book.score(learner, assignment).shortly()}</td>
                 @endfor
                 <td class="number">${book.tally(learner).getOrDefault(Standing.PASS, 0)}/${columns.size()}</td>
                 <td class="number" title="${book.score(learner).sentence()}">${book.score(learner).shortly()}</td>

@@ -28,6 +28,7 @@ import quorumbook.labs.Report;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.gradebook.Scoring;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.Recordings;
@@ -38,7 +39,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.result.ResultJson;
-import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Declared;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -92,16 +93,14 @@ class RecordedGradesTest {
                 names.stream()
                         .map(name -> name + "," + name)
                         .collect(Collectors.joining("\n", "Name,Username\n", "\n"))));
-        Matching matching =
-                Matching.of(roster, names.stream().collect(Collectors.toMap(name -> name, Learners.NONE::identity)));
+
         Declared checks = new Declared(
                 lab.checks().stream().map(Check::id).toList(),
                 lab.checks().stream().filter(Check::isSafety).map(Check::id).collect(Collectors.toSet()));
         return ClassGrades.of(
                 results,
-                Learners.NONE,
-                Optional.of(matching),
-                Rubric.plain(Map.of(lab.id().toString(), checks)));
+                People.of(Learners.NONE, names, Optional.of(roster)),
+                Scoring.of(Rubric.plain(Map.of(lab.id().toString(), checks))));
     }
 
     private static AttemptResult storedResult(Answer answer) throws IOException {
@@ -122,7 +121,7 @@ class RecordedGradesTest {
             format.write(
                     out.resolve(format.name()),
                     grades,
-                    new GradebookFormat.Exercises(List.of(exercise), List.of(exercise)));
+                    new GradebookFormat.Exercises(List.of(exercise), List.of(exercise), List.of()));
         }
         ClassInfo info = new ClassInfo(List.of(exercise), Set.of(exercise), grades.names(), List.of());
         ReportPages.write(out, grades.results(), info, result -> Stored.NOTHING, Optional.empty());

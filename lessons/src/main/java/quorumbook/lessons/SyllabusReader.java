@@ -31,7 +31,8 @@ final class SyllabusReader {
     }
 
     static Syllabus read(Path file) {
-        String text = String.join("\n", LessonReader.lines(file));
+        // Text that was copied from a web page has no-break spaces, which YAML does not take for spaces.
+        String text = String.join("\n", LessonReader.lines(file)).replaceAll("\\p{Zs}", " ");
         SyllabusReader reader = new SyllabusReader(file);
         try {
             return new Compose(LoadSettings.builder().build())

@@ -38,6 +38,12 @@ class SyllabusTest {
     }
 
     @Test
+    void noBreakSpacesAreSpaces() {
+        assertThat(syllabus(TWO_TRACKS.replace(' ', '\u00a0')).lessons())
+                .isEqualTo(syllabus(TWO_TRACKS).lessons());
+    }
+
+    @Test
     void theGradersJavaLevelIs17UnlessTheCourseSaysOtherwise() {
         assertThat(syllabus(TWO_TRACKS).javaLevel()).isEqualTo(17);
         assertThat(syllabus("java-level: 21\n" + TWO_TRACKS).javaLevel()).isEqualTo(21);

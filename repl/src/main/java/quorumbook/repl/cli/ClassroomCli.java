@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.net.ListenOptions;
@@ -58,6 +59,18 @@ final class ClassroomCli implements Callable<Integer> {
             description = "The name or address in the invitation, if learners reach this machine by another one.")
     private Optional<String> advertise = Optional.empty();
 
+    @Option(
+            names = "--roster",
+            paramLabel = "FILE",
+            description = "The students, as for grade. Your page shows who has not joined.")
+    private Optional<Path> roster = Optional.empty();
+
+    @Option(
+            names = "--term",
+            paramLabel = "FILE",
+            description = "The assignments with their due times, as for grade. Learners see them in /lessons.")
+    private Optional<Path> term = Optional.empty();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -65,6 +78,7 @@ final class ClassroomCli implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ListenOptions options = ListenArguments.parse(listen, port, advertise, spec);
         Curriculum curriculum = Curriculum.of(Quorumbook.book(spec));
+        TermFiles files = Usage.checked(spec, () -> new TermFiles(roster, term, curriculum));
         Screen screen = PlainScreen.ofStandardStreams();
         try {
             if (!ClassFolder.isUsable(folder)) {
@@ -74,6 +88,7 @@ final class ClassroomCli implements Callable<Integer> {
             try (ClassroomServer server = new ClassroomServer(
                     folder,
                     curriculum,
+                    files,
                     options,
                     InstantSource.system(),
                     warning -> screen.show(Page.of(Span.warning(warning))))) {
@@ -94,9 +109,8 @@ final class ClassroomCli implements Callable<Integer> {
 
     /** Plain text, because a page would wrap the lines that people copy. */
     private String instructions(ClassroomServer server, ListenOptions options) throws IOException {
-        String course = Quorumbook.course(spec)
-                .map(path -> " --course " + ShellWord.of(path))
-                .orElse("");
+        String shared =
+                option("--course", Quorumbook.course(spec)) + option("--roster", roster) + option("--term", term);
         return """
                 Learners type:
                   /join %s NAME
@@ -107,7 +121,11 @@ final class ClassroomCli implements Callable<Integer> {
 
                 %sCtrl-C ends the class. The same command continues it.
                 """.formatted(
-                        server.invitation(), server.page(), ShellWord.of(server.submissions()), course, reach(options));
+                        server.invitation(), server.page(), ShellWord.of(server.submissions()), shared, reach(options));
+    }
+
+    private static String option(String name, Optional<Path> value) {
+        return value.map(path -> " " + name + " " + ShellWord.of(path)).orElse("");
     }
 
     private static String reach(ListenOptions options) throws IOException {

@@ -26,7 +26,7 @@ final class FormatOption {
     @Option(
             names = "--roster",
             paramLabel = "FILE",
-            description = "The students: a course site's gradebook export as CSV, or a list of names.")
+            description = "The students: a course site's gradebook export as CSV or xlsx, or a list of names.")
     private Optional<Path> roster = Optional.empty();
 
     /** The formats that were asked for. */
@@ -60,11 +60,7 @@ final class FormatOption {
     }
 
     Optional<Roster> roster(CommandSpec spec) {
-        try {
-            return roster.map(Roster::read);
-        } catch (IllegalArgumentException e) {
-            throw Usage.wrong(spec, String.valueOf(e.getMessage()));
-        }
+        return Usage.checked(spec, () -> roster.map(Roster::read));
     }
 
     /** For completion. */

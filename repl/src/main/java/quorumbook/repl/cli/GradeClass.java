@@ -1,42 +1,101 @@
 package quorumbook.repl.cli;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import quorumbook.repl.grading.intake.Identity;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.gradebook.Scoring;
+import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Matching;
-import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Roll;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Deadlines;
+import quorumbook.repl.grading.term.HandIns;
+import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.Term;
 
 /**
- * Who is in the class that is graded, and what they were given.
+ * Who is in the class that is graded, what they were given, and what the teacher has decided.
  *
- * @param matching present if there is a roster
- * @param exercises those that {@code --exercise} names
+ * @param exercises those that the options of this run name; empty if it grades the whole course
+ * @param problems extensions that name nobody
  */
-record GradeClass(Learners learners, Optional<Matching> matching, List<String> exercises) {
-    /** The roster is matched with the learners of this run and with those who have results from earlier runs. */
-    static GradeClass of(
-            Learners learners,
-            Optional<Roster> roster,
-            List<Intake> now,
-            List<AttemptResult> before,
-            List<String> exercises) {
-        Map<String, Identity> present = new TreeMap<>();
-        Stream.concat(now.stream().map(Intake::learner), before.stream().map(AttemptResult::learner))
-                .forEach(key -> present.put(key, learners.identity(key)));
-        return new GradeClass(learners, roster.map(students -> Matching.of(students, present)), exercises);
+record GradeClass(
+        People people, List<String> exercises, Term term, HandIns handIns, Overrides overrides, List<String> problems) {
+
+    /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
+    static GradeClass read(Path out, People people, List<String> exercises, Term term, Book book, Rubric rubric) {
+        List<String> problems = new ArrayList<>();
+        Deadlines deadlines = Deadlines.of(term, people, problems::add);
+        // Without a roster, a student with an extension is unknown until they hand in.
+        if (people.matching().isPresent() && !problems.isEmpty()) {
+            throw new IllegalArgumentException(problems.get(0));
+        }
+        return new GradeClass(
+                people,
+                exercises,
+                term,
+                HandIns.in(out, deadlines),
+                Overrides.in(out, people, Exercises.ids(Exercises.all(book)), rubric),
+                problems);
     }
 
-    List<String> remarks() {
-        return matching.map(Matching::remarks).orElse(List.of());
+    /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
+    void record(List<Intake> intakes, Path out, Store store) throws IOException {
+        List<AttemptResult> earlier = store.latest();
+        NamedExercises.keep(out, store, exercises);
+        handIns.record(intakes, earlier, store);
+        overrides.record(intakes, earlier, out, store);
+    }
+
+    /** The replaced versions that have to be judged besides the latest ones. */
+    List<Paper> replaced(List<Intake> intakes, long seed, Book book) {
+        return intakes.stream()
+                .flatMap(intake -> handIns.replacedCandidates(intake).stream()
+                        .map(each -> Roll.paper(intake, LessonId.of(each.exercise()), each.text(), seed, book)))
+                .toList();
+    }
+
+    Scoring scoring(Rubric rubric, Store store) {
+        return new Scoring(rubric, term, latest -> handIns.best(latest, rubric, store), overrides);
+    }
+
+    List<String> remarks(List<Intake> intakes) {
+        List<String> remarks = new ArrayList<>(problems);
+        if (handIns.hasLostItsTerm()) {
+            remarks.add("--term: The last run had it and this one does not, so no due time or late rule applies now.");
+        }
+        people.matching().map(Matching::remarks).ifPresent(remarks::addAll);
+        List<String> undated = intakes.stream()
+                .filter(handIns::lacksATime)
+                .map(Intake::learner)
+                .toList();
+        if (!undated.isEmpty()) {
+            remarks.add(Message.of(
+                    "--term: Work without a known time counts as punctual. For Moodle, give the grading worksheet as --roster. This concerns {0}.",
+                    GradeNotes.some(undated)));
+        }
+        return remarks;
     }
 
     boolean hasUnmatched() {
-        return matching.filter(each -> !each.unmatched().isEmpty()).isPresent();
+        return people.matching().filter(each -> !each.unmatched().isEmpty()).isPresent();
+    }
+
+    /** Something unreadable needs a person even where an earlier verdict still counts, until the teacher has written a line on it. */
+    boolean hasUnreadable(Intake intake) {
+        return people.owner(intake.learner())
+                .filter(person -> intake.exercises().entrySet().stream()
+                        .anyMatch(each ->
+                                !(each.getValue() instanceof Handed.Text) && !overrides.has(person, each.getKey())))
+                .isPresent();
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,8 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.cli.GradeJudging.Judged;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.Book;
@@ -29,17 +30,17 @@ import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Marks;
+import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.StoreLedger;
-import quorumbook.repl.grading.run.Summary;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -133,64 +134,120 @@ final class GradeCli implements Callable<Integer> {
     @Mixin
     private final QueueOption queue = new QueueOption();
 
+    @Mixin
+    private final TermOption termOption = new TermOption();
+
+    /** Everything that was given, read and checked before anything is written. */
+    private record Plan(
+            Book book,
+            List<LessonId> wanted,
+            List<String> named,
+            Term term,
+            Rubric rubric,
+            Optional<Roster> roster,
+            GradeInput input) {}
+
     @Override
     public Integer call() throws Exception {
-        Places folders = Places.ofThisUser();
         Quorumbook.course(spec).ifPresent(this::requireApartFromSubmissions);
-        Book book = Quorumbook.book(spec);
-        List<LessonId> wanted = Exercises.named(exercises, book, spec);
         FormatOption.Chosen written = formats.chosen(spec);
-        Optional<Roster> roster = formats.roster(spec);
-        Rubric points = Exercises.rubric(rubric, book, spec);
-        Intakes intakes = intakes(wanted, book);
+        Plan plan = plan(Quorumbook.book(spec));
+        Intakes intakes = plan.input().intakes();
         written.requireIds(
-                roster, intakes.learners().stream().map(Intake::identity).toList(), spec);
+                plan.roster(), intakes.learners().stream().map(Intake::identity).toList(), spec);
         sandbox.word();
         if (seconds < 1 || jobs.filter(each -> each < 1).isPresent()) {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
         }
+        // Opening the store writes to it, so the teacher's files are checked first.
+        List<String> problems = group(plan, Store.learners(out)).problems();
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         Optional<QueueOption.Target> target = queue.target(screen);
         if (dryRun) {
-            Optional<Matching> matching = roster.map(students -> Matching.of(students, intakes.learners()));
+            Optional<Matching> matching =
+                    plan.input().people(List.of(), plan.roster()).matching();
+            warn(problems, screen);
             screen.show(DryRun.page(intakes, matching));
-            return exitCode(
-                    intakes,
-                    matching.filter(each -> !each.unmatched().isEmpty()).isPresent() ? UNKNOWN : 0);
+            return intakes.learners().stream().anyMatch(Intake::needsAPerson)
+                            || matching.filter(each -> !each.unmatched().isEmpty())
+                                    .isPresent()
+                    ? UNKNOWN
+                    : 0;
         }
         try (Store store = Store.open(out);
-                Program program = Program.begin(folders, runtime.choice())) {
-            Learners learners = Learners.in(out).with(intakes.learners());
-            store.keep(Learners.FILE, learners.json());
-            List<AttemptResult> before = store.all();
-            GradeClass group = GradeClass.of(
-                    learners,
-                    roster,
-                    intakes.learners(),
-                    before,
-                    NamedExercises.keep(out, store, exercises.isEmpty() ? List.of() : Exercises.ids(wanted)));
-            List<String> remarks = new ArrayList<>(group.remarks());
-            remarks.addAll(intakes.allRemarks());
-            remarks.addAll(store.remarks());
-            warn(remarks, screen);
-            program.sweep(screen);
-            requireSandbox(target.isPresent(), program, screen);
-            Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
-            Roll roll = Roll.of(intakes.learners(), wanted, RunSeed.in(out, store, seed), book, results);
-            warn(roll.shared(before), screen);
-            remarks.addAll(roll.everShared(before));
-            Remarks kept = Remarks.keep(out, store, remarks, before, intakes.learners());
-            StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
-            GradeJudging judging = new GradeJudging(program, ledger, results, out, screen);
-            Optional<Judged> all = target.isPresent()
-                    ? judging.byWorkers(roll, target.get(), Quorumbook.course(spec))
-                    : judging.here(roll, sandbox, jobs);
-            return all.isPresent()
-                    ? exitCode(
-                            intakes,
-                            finish(all.get(), new GradeOutputs(out, store, book, written, points, group), kept, screen))
-                    : STOPPED;
+                Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
+            return grade(plan, written, store, program, target, screen);
         }
+    }
+
+    private Plan plan(Book book) throws IOException {
+        Term term = Usage.checked(spec, () -> termOption.read(book));
+        List<String> names = Usage.checked(spec, () -> termOption.exercises(term, exercises));
+        List<LessonId> wanted = Exercises.named(names, book, spec);
+        Optional<Roster> roster = formats.roster(spec);
+        Rubric points = Exercises.rubric(rubric, book, spec);
+        GradeInput input = input(wanted, book, roster);
+        if (!termOption.toRelease(term).isEmpty() && input.classes().isEmpty()) {
+            throw Usage.wrong(
+                    spec,
+                    "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
+        }
+        return new Plan(book, wanted, names.isEmpty() ? List.of() : Exercises.ids(wanted), term, points, roster, input);
+    }
+
+    private GradeClass group(Plan plan, Collection<String> earlier) {
+        return Usage.checked(
+                spec,
+                () -> GradeClass.read(
+                        out,
+                        plan.input().people(earlier, plan.roster()),
+                        plan.named(),
+                        plan.term(),
+                        plan.book(),
+                        plan.rubric()));
+    }
+
+    private int grade(
+            Plan plan,
+            FormatOption.Chosen written,
+            Store store,
+            Program program,
+            Optional<QueueOption.Target> target,
+            ProgressScreen screen)
+            throws IOException, InterruptedException {
+        Book book = plan.book();
+        List<Intake> intakes = plan.input().intakes().learners();
+        List<AttemptResult> before = store.all();
+        GradeClass group =
+                group(plan, before.stream().map(AttemptResult::learner).toList());
+        store.keep(Learners.FILE, plan.input().learners().json());
+        group.record(intakes, out, store);
+        List<String> remarks = new ArrayList<>(group.remarks(intakes));
+        remarks.addAll(plan.input().intakes().allRemarks());
+        remarks.addAll(store.remarks());
+        warn(remarks, screen);
+        program.sweep(screen);
+        requireSandbox(target.isPresent(), program, screen);
+        Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
+        long runSeed = RunSeed.in(out, store, seed);
+        List<Paper> replaced = group.replaced(intakes, runSeed, book);
+        Roll roll = Roll.of(intakes, plan.wanted(), runSeed, book, results).and(replaced);
+        warn(roll.shared(before), screen);
+        remarks.addAll(roll.everShared(before));
+        Remarks kept = Remarks.keep(out, store, remarks, before, intakes);
+        StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
+        GradeJudging judging = new GradeJudging(program, ledger, results, out, screen);
+        Optional<Judged> all = target.isPresent()
+                ? judging.byWorkers(roll, target.get(), Quorumbook.course(spec))
+                : judging.here(roll, sandbox, jobs);
+        return all.isPresent()
+                ? finish(
+                        plan,
+                        all.get().without(replaced),
+                        new GradeOutputs(out, store, book, written, plan.rubric(), group),
+                        kept,
+                        screen)
+                : STOPPED;
     }
 
     /** With a queue, no submission runs on this machine. */
@@ -201,11 +258,6 @@ final class GradeCli implements Callable<Integer> {
             screen.show(Page.of(
                     Span.warning("--trust, --sandbox and --jobs do not apply to workers. Each worker takes its own.")));
         }
-    }
-
-    /** Something unreadable needs a person even where an earlier verdict still counts. */
-    private static int exitCode(Intakes intakes, int otherwise) {
-        return intakes.learners().stream().anyMatch(Intake::needsAPerson) ? UNKNOWN : otherwise;
     }
 
     /** A course is compiled and run without a sandbox, so no learner may be able to put a file into it. */
@@ -230,28 +282,21 @@ final class GradeCli implements Callable<Integer> {
         }
     }
 
-    private int finish(Judged all, GradeOutputs outputs, Remarks remarks, ProgressScreen screen) throws IOException {
+    private int finish(Plan plan, Judged all, GradeOutputs outputs, Remarks remarks, ProgressScreen screen)
+            throws IOException {
         screen.busy("writing the pages");
-        Marks marks = new Marks(outputs.store().settle(all.results()));
-        GradeOutputs.Written written = outputs.write(marks.results(), remarks.lines());
+        List<AttemptResult> latest = outputs.store().settle(all.results());
+        GradeOutputs.Written written = outputs.write(latest, remarks.lines());
         screen.idle();
-        Page.Writing page = Page.writing().page(Summary.page(all.results())).gap();
-        if (!all.spent().times().isEmpty()) {
-            page.line(Span.faint(Message.of("Time used, summed over all jobs: {0}.", all.spent())))
-                    .gap();
-        }
-        written.files().forEach(file -> page.line(Span.code(file.toString())));
-        if (!remarks.lines().isEmpty()) {
-            page.line(Span.code(remarks.file().toString()));
-        }
-        page.line(
-                Span.plain("A receipt of each attempt is in "),
-                Span.code(out.resolve("receipts").toString()),
-                Span.plain("; "),
-                Span.code("./quorumbook replay RECEIPT"),
-                Span.plain(" judges it again."));
-        written.notes().forEach(note -> page.line(Span.warning(note)));
-        compareWithNow(marks, outputs.book(), page);
+        warn(written.findings(), screen);
+        Page.Writing page = GradeSummary.page(all, written, remarks.and(written.findings(), outputs.store()), out);
+        compareWithNow(
+                new Marks(latest.stream()
+                        .filter(each ->
+                                outputs.group().people().owner(each.learner()).isPresent())
+                        .toList()),
+                plan.book(),
+                page);
         screen.show(page.done());
         if (all.standstill().isPresent()) {
             throw new ClusterException("Ended, since no servers could be had for several submissions in a row. What is "
@@ -260,7 +305,12 @@ final class GradeCli implements Callable<Integer> {
                     + "type the same command to go on from there. The reason: "
                     + all.standstill().get());
         }
-        return written.wantsAPerson() || all.results().stream().anyMatch(result -> result.verdict() == Outcome.UNKNOWN)
+        for (ClassRecords classroom : plan.input().classes()) {
+            screen.show(new GradeRelease(classroom, written.grades())
+                    .release(plan.term(), termOption.toRelease(plan.term())));
+        }
+        return written.wantsAPerson()
+                        || plan.input().intakes().learners().stream().anyMatch(outputs.group()::hasUnreadable)
                 ? UNKNOWN
                 : 0;
     }
@@ -268,7 +318,8 @@ final class GradeCli implements Callable<Integer> {
     /** Where the pages tell of something else than what is handed in by now. */
     private void compareWithNow(Marks marks, Book book, Page.Writing page) throws IOException {
         try {
-            List<Intake> now = found(marks.exercises(), book).learners();
+            List<Intake> now =
+                    found(marks.exercises(), book, Optional.empty()).intakes().learners();
             marks.left(now).ifPresent(remark -> page.line(Span.plain(remark)));
             marks.overtaken(now).ifPresent(remark -> page.line(Span.warning(remark)));
         } catch (IllegalArgumentException e) {
@@ -276,15 +327,16 @@ final class GradeCli implements Callable<Integer> {
         }
     }
 
-    private Intakes found(List<String> wanted, Book book) throws IOException {
+    private GradeInput found(List<String> wanted, Book book, Optional<Roster> roster) throws IOException {
         List<String> known = Exercises.ids(Exercises.all(book));
         Earlier earlier = new Earlier(Store.learners(out), Learners.in(out));
-        return oneEach
+        Intakes found = oneEach
                 ? Intakes.ofOneEach(submissions, wanted, known, earlier)
                 : Intakes.of(submissions, wanted, known, earlier);
+        return GradeInput.of(submissions, found, earlier, roster);
     }
 
-    private Intakes intakes(List<LessonId> wanted, Book book) throws IOException {
+    private GradeInput input(List<LessonId> wanted, Book book, Optional<Roster> roster) throws IOException {
         Path results = out.toAbsolutePath().normalize();
         if (submissions.stream()
                 .anyMatch(each -> each.toAbsolutePath().normalize().equals(results))) {
@@ -292,8 +344,8 @@ final class GradeCli implements Callable<Integer> {
                     spec, "Results cannot go to " + out + ", where submissions are. Name another folder with --out.");
         }
         try {
-            Intakes found = found(Exercises.ids(wanted), book);
-            if (found.learners().isEmpty()) {
+            GradeInput found = found(Exercises.ids(wanted), book, roster);
+            if (found.intakes().learners().isEmpty()) {
                 throw Usage.wrong(
                         spec,
                         "There is no submission in "

@@ -6,6 +6,8 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.queue.coordinator.PendingJobs;
@@ -13,6 +15,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.run.Grading;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
+import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.RetryingGrader;
 import quorumbook.repl.grading.run.Roll;
@@ -30,7 +33,21 @@ record GradeJudging(Program program, StoreLedger ledger, Results results, Path o
     static final int MANY = 50;
 
     /** @param standstill why there are others that could not be judged, if no servers could be had any more */
-    record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {}
+    record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {
+        /** The store must take the latest version's result for the last one, in whichever order the versions were judged. */
+        Judged without(List<Paper> replaced) {
+            Set<List<String>> versions = replaced.stream()
+                    .map(paper -> List.of(paper.learner(), paper.exercise().toString(), paper.sha256()))
+                    .collect(Collectors.toSet());
+            return new Judged(
+                    results.stream()
+                            .filter(each ->
+                                    !versions.contains(List.of(each.learner(), each.exercise(), each.submitted())))
+                            .toList(),
+                    spent,
+                    standstill);
+        }
+    }
 
     Optional<Judged> here(Roll roll, SandboxOption sandbox, Optional<Integer> jobs)
             throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
@@ -19,6 +20,7 @@ import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.gradebook.Assigned;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.gradebook.MoodleFeedback;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.KnownMistakes;
 import quorumbook.repl.grading.report.ReportPages;
@@ -30,6 +32,8 @@ import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.VerdictTable;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.i18n.Translator;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
@@ -38,54 +42,98 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
      * @param files those that a person would open, the page of the class first
      * @param notes what to know before a file is imported
      * @param wantsAPerson whether a submission is unmatched or any points are open, also those of an earlier run
+     * @param findings the remarks that follow from the grades
      */
-    record Written(List<Path> files, List<String> notes, boolean wantsAPerson) {}
+    record Written(
+            ClassGrades grades,
+            GradebookFormat.Exercises exercises,
+            List<Path> files,
+            List<String> notes,
+            List<String> findings,
+            boolean wantsAPerson) {}
 
     Written write(List<AttemptResult> results, List<String> remarks) throws IOException {
-        ClassGrades grades = ClassGrades.of(results, group.learners(), group.matching(), rubric);
-        List<Scored> scored = grades.results();
-        Set<String> named = new HashSet<>(group.exercises());
-        named.addAll(rubric.listed());
+        ClassGrades grades = ClassGrades.of(results, group.people(), group.scoring(rubric, store));
+        GradebookFormat.Exercises exercises = exercises(results);
+        List<String> changed = new GradeNotes(grades).changedSinceOverride();
+        List<String> findings = new ArrayList<>(changed);
+        findings.addAll(new GradeNotes(grades).samePrograms(book, store));
+        group.overrides().exercises().stream()
+                .filter(id -> !exercises.assigned().contains(id))
+                .forEach(id -> findings.add(
+                        Message.of("The lines on {0} in {1} count once that exercise is graded.", id, Overrides.FILE)));
         ClassInfo info = new ClassInfo(
-                Exercises.ids(Exercises.all(book)), Assigned.among(results, named), grades.names(), remarks);
+                exercises.assigned(),
+                Set.copyOf(exercises.assigned()),
+                grades.names(),
+                Stream.concat(findings.stream(), remarks.stream()).toList(),
+                exercises.assignments());
+        List<String> notes = new ArrayList<>();
+        List<Path> files = files(grades, exercises, info, notes);
+        long open = grades.open();
+        if (open > 0) {
+            notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
+                    .formatted(open, files.get(0), out.resolve(Overrides.FILE)));
+        }
+        return new Written(
+                grades, exercises, files, notes, findings, group.hasUnmatched() || open > 0 || !changed.isEmpty());
+    }
+
+    private List<Path> files(
+            ClassGrades grades, GradebookFormat.Exercises exercises, ClassInfo info, List<String> notes)
+            throws IOException {
+        List<Scored> scored = grades.results();
         List<Path> files = new ArrayList<>();
         try (Translator.Scope ignored = book.translator().selectForThread()) {
             files.add(pages(scored, info));
+            MoodleFeedback.write(
+                            out,
+                            grades,
+                            exercises.current(),
+                            entry -> ReportPages.handOut(
+                                    entry.of(exercises.current()).toList(), info, this::stored))
+                    .ifPresent(files::add);
         }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
         for (Format format : formats.results()) {
             // A file for each attempt would fill the screen.
             Path folder = out.resolve(format.name());
-            List<Path> written = format.write(folder, scored);
+            List<Path> written = format.write(folder, scored, exercises.totals());
             Leftovers.remove(folder, written);
             files.add(written.size() == 1 ? written.get(0) : folder);
         }
-        List<String> notes = new ArrayList<>();
         for (GradebookFormat format : formats.gradebooks()) {
             Path folder = out.resolve(format.name());
-            GradebookFormat.Written written = format.write(folder, grades, exercises(info));
+            GradebookFormat.Written written = format.write(folder, grades, exercises);
             Leftovers.remove(folder, List.of(written.file()));
             files.add(written.file());
             written.notes().forEach(note -> notes.add(format.name() + ": " + note));
         }
-        long open = grades.open();
-        if (open > 0) {
-            notes.add("Points are open in %d of the results; %s says why.".formatted(open, files.get(0)));
-        }
-        return new Written(files, notes, group.hasUnmatched() || open > 0);
+        return files;
     }
 
-    private GradebookFormat.Exercises exercises(ClassInfo info) {
-        List<String> assigned = Stream.concat(
-                        info.order().stream(), info.assigned().stream().sorted())
-                .filter(info.assigned()::contains)
+    private GradebookFormat.Exercises exercises(List<AttemptResult> results) throws IOException {
+        Set<String> named = new HashSet<>(NamedExercises.in(out));
+        named.addAll(rubric.listed());
+        named.addAll(group.overrides().exercises());
+        Set<String> shown = Assigned.among(
+                results.stream()
+                        .filter(each -> group.people().owner(each.learner()).isPresent())
+                        .toList(),
+                named);
+        List<String> assigned = Stream.concat(Exercises.ids(Exercises.all(book)).stream(), shown.stream())
+                .filter(shown::contains)
                 .distinct()
                 .toList();
         return new GradebookFormat.Exercises(
                 assigned,
                 group.exercises().isEmpty()
                         ? assigned
-                        : assigned.stream().filter(group.exercises()::contains).toList());
+                        : assigned.stream().filter(group.exercises()::contains).toList(),
+                group.term().assignments().stream()
+                        .filter(each -> shown.containsAll(each.exercises()))
+                        .map(Assignment::total)
+                        .toList());
     }
 
     private Path pages(List<Scored> results, ClassInfo info) throws IOException {

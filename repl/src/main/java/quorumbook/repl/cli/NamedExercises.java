@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.store.Store;
@@ -16,19 +17,25 @@ final class NamedExercises {
 
     private NamedExercises() {}
 
-    /** Adds these to the folder's list, and returns all. */
-    static List<String> keep(Path out, Store store, List<String> named) throws IOException {
-        Path file = out.resolve(FILE);
-        Stream<String> earlier =
-                Files.exists(file) ? new String(StoredFile.bytes(file), UTF_8).lines() : Stream.empty();
-        List<String> all = Stream.concat(earlier, named.stream())
-                .map(String::strip)
-                .filter(id -> !id.isEmpty())
-                .distinct()
-                .toList();
+    /** Adds these to the folder's list. */
+    static void keep(Path out, Store store, List<String> named) throws IOException {
         if (!named.isEmpty()) {
-            store.keep(FILE, String.join("\n", all) + "\n");
+            store.keep(
+                    FILE,
+                    Stream.concat(in(out).stream(), named.stream())
+                            .distinct()
+                            .collect(Collectors.joining("\n", "", "\n")));
         }
-        return all;
+    }
+
+    static List<String> in(Path out) throws IOException {
+        Path file = out.resolve(FILE);
+        return Files.exists(file)
+                ? new String(StoredFile.bytes(file), UTF_8)
+                        .lines()
+                        .map(String::strip)
+                        .filter(id -> !id.isEmpty())
+                        .toList()
+                : List.of();
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -47,5 +48,12 @@ record Remarks(Path file, List<String> lines) {
     /** No learner's name has a colon in it. */
     private static String learner(String line) {
         return line.substring(0, Math.max(0, line.indexOf(": ")));
+    }
+
+    /** Adds those that could only be made after judging. */
+    Remarks and(List<String> more, Store store) throws IOException {
+        List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
+        store.keep(FILE, String.join("\n", all) + "\n");
+        return new Remarks(file, all);
     }
 }

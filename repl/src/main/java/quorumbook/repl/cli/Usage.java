@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -9,5 +10,14 @@ final class Usage {
 
     static ParameterException wrong(CommandSpec spec, String sentence) {
         return new ParameterException(spec.commandLine(), sentence);
+    }
+
+    /** Reads what the user has given. An {@link IllegalArgumentException} from it is wrong usage. */
+    static <T> T checked(CommandSpec spec, Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (IllegalArgumentException e) {
+            throw wrong(spec, String.valueOf(e.getMessage()));
+        }
     }
 }

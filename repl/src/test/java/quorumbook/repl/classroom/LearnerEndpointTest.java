@@ -210,7 +210,7 @@ class LearnerEndpointTest {
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(file ->
                             folder.equals(file.getParent()) || file.toString().matches(".*\\.(json|p12|jsh)")))
-                    .hasSize(7)
+                    .hasSize(8)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                             .endsWith("------"));
         }

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.net.ListenOptions;
@@ -34,6 +35,7 @@ public final class LocalClass implements AutoCloseable {
     private final Path folder;
     private final Curriculum course;
     private ClassroomServer server;
+    private TermFiles term = new TermFiles(Optional.empty(), Optional.empty(), Fixtures.COURSE);
 
     public LocalClass(Path folder) throws IOException, InterruptedException {
         this(folder, Fixtures.COURSE);
@@ -56,12 +58,18 @@ public final class LocalClass implements AutoCloseable {
 
     private ClassroomServer start(Optional<Integer> port) throws IOException, InterruptedException {
         ListenOptions listen = new ListenOptions(InetAddress.getByName("127.0.0.1"), port, Optional.empty());
-        return new ClassroomServer(folder, course, listen, clock, warnings::add);
+        return new ClassroomServer(folder, course, term, listen, clock, warnings::add);
     }
 
     /** Starts it again after {@link #close}. */
     public void reopen() throws IOException, InterruptedException {
         server = start(Optional.empty());
+    }
+
+    public void restartWith(Path roster, Path assignments) throws IOException, InterruptedException {
+        close();
+        term = new TermFiles(Optional.of(roster), Optional.of(assignments), course);
+        reopen();
     }
 
     public void reopen(int port) throws IOException, InterruptedException {

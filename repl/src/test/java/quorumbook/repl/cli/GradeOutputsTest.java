@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,10 +28,12 @@ import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.store.Evidence;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Term;
 
 /** A class that is graded exercise by exercise into one folder. */
 class GradeOutputsTest {
@@ -115,7 +118,7 @@ class GradeOutputsTest {
                 false);
         Roster roster =
                 Roster.read(Files.writeString(temp.resolve("roster.csv"), "Name,Username\nZoé O'Neil,zoe\n张伟,wei\n"));
-        GradeClass group = GradeClass.of(Learners.NONE, Optional.of(roster), List.of(), List.of(tree), List.of());
+        GradeClass group = group(out, List.of("zoe"), Optional.of(roster));
 
         try (Store store = Store.open(out)) {
             store.keep(
@@ -131,7 +134,7 @@ class GradeOutputsTest {
                             formats,
                             Rubric.plain(Map.of()),
                             group)
-                    .write(store.settle(List.of(tree, lock)), group.remarks());
+                    .write(store.settle(List.of(tree, lock)), group.remarks(List.of()));
 
             assertThat(written.wantsAPerson()).isFalse();
             assertThat(written.notes()).anyMatch(note -> note.endsWith("with these maximums: zookeeper/tree 10.00."));
@@ -203,7 +206,7 @@ class GradeOutputsTest {
                                             Formats.named("json").orElseThrow()),
                                     List.of()),
                             Rubric.plain(Map.of()),
-                            new GradeClass(Learners.NONE, Optional.empty(), List.of()))
+                            group(out, Store.learners(out), Optional.empty()))
                     .write(store.settle(run), List.of());
         }
     }
@@ -236,5 +239,15 @@ class GradeOutputsTest {
                         List.of())),
                 "",
                 false);
+    }
+
+    private static GradeClass group(Path out, Collection<String> keys, Optional<Roster> roster) {
+        return GradeClass.read(
+                out,
+                People.of(Learners.NONE, keys, roster),
+                List.of(),
+                Term.NONE,
+                Book.in(Path.of(System.getProperty("quorumbook.home"))),
+                Rubric.plain(Map.of()));
     }
 }

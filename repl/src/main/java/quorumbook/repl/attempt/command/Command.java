@@ -78,6 +78,7 @@ public enum Command {
             Scope.LESSON),
     JOIN("/join INVITATION NAME", "join your teacher's class", Group.HANDING_IN, Scope.PROMPT, Kind.FREE_TEXT),
     ASK("/ask [--share] [QUESTION]", "raise your hand in the class", Group.HANDING_IN, Scope.PROMPT, Kind.FREE_TEXT),
+    FEEDBACK("/feedback", "show your points and your teacher's comments", Group.HANDING_IN, Scope.PROMPT),
     LEAVE("/leave", "leave the class, and stop sharing", Group.HANDING_IN, Scope.PROMPT),
     HISTORY("/history [LINE]", "show what you typed in this attempt", Group.CODE, Scope.PROMPT),
     JAVA("/java restart", "restart your JVM, keeping your definitions", Group.CODE, Scope.EVERYWHERE, Kind.SAVED),
@@ -183,7 +184,7 @@ public enum Command {
     private int generation() {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;
-            case DROP, JOBS, LANGUAGE -> 3;
+            case DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

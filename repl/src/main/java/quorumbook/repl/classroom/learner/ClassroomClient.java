@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import quorumbook.repl.classroom.protocol.Endpoints;
+import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Invitation;
@@ -76,6 +77,16 @@ public final class ClassroomClient {
 
     public void handIn(String exercise, String submission) throws IOException, InterruptedException {
         call("PUT", Endpoints.SUBMISSIONS + exercise, submission.getBytes(UTF_8));
+    }
+
+    public Feedback feedback() throws IOException, InterruptedException {
+        try {
+            return Json.decode(call("GET", Endpoints.FEEDBACK, EMPTY), Feedback.class);
+        } catch (RefusedException e) {
+            throw e.status() == RefusedException.NOT_FOUND
+                    ? new RefusedException(e.status(), "Your teacher's version of Quorumbook cannot send feedback.")
+                    : e;
+        }
     }
 
     /** Starts a long poll for the messages after that id. */

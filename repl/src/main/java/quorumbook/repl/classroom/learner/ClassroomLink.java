@@ -2,6 +2,7 @@ package quorumbook.repl.classroom.learner;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.classroom.learner.Membership.State;
+import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.net.http.Secrets;
@@ -86,7 +88,8 @@ public final class ClassroomLink implements AutoCloseable {
                             State.JOINING,
                             0,
                             Map.of(),
-                            Optional.of(Set.of())));
+                            Optional.of(Set.of()),
+                            Optional.empty()));
             file.save(membership);
             joined = connect(membership);
             connection = latest.orElseThrow();
@@ -150,6 +153,20 @@ public final class ClassroomLink implements AutoCloseable {
     public Outcome lowerHand() throws InterruptedException {
         Connection connection = required();
         return await(connection, connection.lowerHand(), "Your hand is lowered as soon as it answers.");
+    }
+
+    public Outcome feedback() throws InterruptedException {
+        Connection connection = required();
+        return await(connection, connection.feedback(), "Your feedback is shown as soon as it answers.");
+    }
+
+    /** From the class if it answers in time, and otherwise as it last gave them. Empty outside a class. */
+    public List<DueDate> dueDates() throws InterruptedException {
+        Optional<Connection> connection = active();
+        if (connection.filter(Connection::isConnected).isPresent()) {
+            Eventually.holds(patience(), connection.get().refreshDueDates()::isDone);
+        }
+        return connection.flatMap(each -> each.membership().dueDates()).orElse(List.of());
     }
 
     /** Whether handing in that exercise could replace an earlier version. It needs no connection. */

@@ -130,6 +130,23 @@ final class Connection {
         });
     }
 
+    CompletableFuture<Outcome> feedback() {
+        return queue(client -> new Outcome(true, FeedbackPage.of(client.feedback())));
+    }
+
+    CompletableFuture<Outcome> refreshDueDates() {
+        return queue(client -> {
+            keepDueDates(client.reconnect());
+            return new Outcome(true, Page.empty());
+        });
+    }
+
+    private void keepDueDates(Welcome welcome) {
+        if (!welcome.dueDates().equals(membership.dueDates())) {
+            update(current -> current.withDueDates(welcome.dueDates()));
+        }
+    }
+
     /** Stores the submissions first, so that a later start sends them if this one cannot. */
     CompletableFuture<Outcome> handIn(Map<String, String> submissions) {
         update(current -> current.withQueued(submissions));
@@ -250,6 +267,7 @@ final class Connection {
         if (joining) {
             update(current -> current.withState(State.JOINED));
         }
+        keepDueDates(welcome);
         progress.resendAll();
         idle = false;
         connected = true;
@@ -267,8 +285,9 @@ final class Connection {
             return new Outcome(true, Page.of(Span.faint(sentence)));
         }
         Outcome greeting = Outcome.done("You have joined the class as " + name + ".");
-        if (!name.equals(membership.name())) {
-            greeting = greeting.withWarning("That name was taken, so yours has a number.");
+        if (name.startsWith(membership.name() + " (")) {
+            greeting = greeting.withWarning(
+                    "That name was taken, so yours has a number. If you have joined from another computer, ask your teacher to merge your two rows.");
         }
         Optional<String> missing =
                 welcome.exercises().stream().filter(hasExercise.negate()).findFirst();

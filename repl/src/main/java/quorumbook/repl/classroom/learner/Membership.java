@@ -1,10 +1,12 @@
 package quorumbook.repl.classroom.learner;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Invitation;
 
 /**
@@ -14,6 +16,7 @@ import quorumbook.repl.classroom.protocol.Invitation;
  * @param lastMessage the id of the teacher's last message that was shown
  * @param outbox the submissions that the teacher's process has not acknowledged, by exercise
  * @param handedIn the exercises that were ever queued; absent if the membership was stored by a release that did not record them
+ * @param dueDates as the class last gave them, so that they can be shown while it is not running
  */
 record Membership(
         String invitation,
@@ -22,7 +25,8 @@ record Membership(
         State state,
         int lastMessage,
         Map<String, String> outbox,
-        Optional<Set<String>> handedIn) {
+        Optional<Set<String>> handedIn,
+        Optional<List<DueDate>> dueDates) {
     Membership {
         invitation = Invitation.parse(invitation).toString();
         outbox = Map.copyOf(outbox);
@@ -40,28 +44,33 @@ record Membership(
     }
 
     Membership joiningAt(Invitation current) {
-        return new Membership(current.toString(), name, token, State.JOINING, lastMessage, outbox, handedIn);
+        return new Membership(current.toString(), name, token, State.JOINING, lastMessage, outbox, handedIn, dueDates);
     }
 
     Membership withState(State next) {
-        return new Membership(invitation, name, token, next, lastMessage, outbox, handedIn);
+        return new Membership(invitation, name, token, next, lastMessage, outbox, handedIn, dueDates);
+    }
+
+    Membership withDueDates(Optional<List<DueDate>> next) {
+        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn, next);
     }
 
     Membership withLastMessage(int id) {
-        return new Membership(invitation, name, token, state, id, outbox, handedIn);
+        return new Membership(invitation, name, token, state, id, outbox, handedIn, dueDates);
     }
 
     Membership withQueued(Map<String, String> submissions) {
         Map<String, String> next = new HashMap<>(outbox);
         next.putAll(submissions);
-        return new Membership(invitation, name, token, state, lastMessage, next, handedIn)
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates)
                 .withHandedIn(submissions.keySet());
     }
 
     Membership withHandedIn(Set<String> exercises) {
         Set<String> all = new TreeSet<>(exercises);
         handedIn.ifPresent(all::addAll);
-        return new Membership(invitation, name, token, state, lastMessage, outbox, handedIn.map(recorded -> all));
+        return new Membership(
+                invitation, name, token, state, lastMessage, outbox, handedIn.map(recorded -> all), dueDates);
     }
 
     boolean mayHaveHandedIn(String exercise) {
@@ -72,6 +81,6 @@ record Membership(
     Membership withoutQueued(String exercise, String text) {
         Map<String, String> next = new HashMap<>(outbox);
         next.remove(exercise, text);
-        return new Membership(invitation, name, token, state, lastMessage, next, handedIn);
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates);
     }
 }

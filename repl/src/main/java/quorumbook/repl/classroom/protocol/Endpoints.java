@@ -23,5 +23,8 @@ public final class Endpoints {
     /** GET with {@code ?after=ID} returns an {@link Inbox}, as a long poll. */
     public static final String INBOX = "/v1/inbox";
 
+    /** GET returns the sender's {@link Feedback}. */
+    public static final String FEEDBACK = "/v1/feedback";
+
     private Endpoints() {}
 }

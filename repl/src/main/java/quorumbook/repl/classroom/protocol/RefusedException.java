@@ -4,6 +4,8 @@ package quorumbook.repl.classroom.protocol;
 public final class RefusedException extends RuntimeException {
     public static final int INVALID = 400;
     public static final int UNAUTHORIZED = 401;
+    public static final int FORBIDDEN = 403;
+    public static final int NOT_FOUND = 404;
     public static final int FULL = 409;
     public static final int LEFT = 410;
     public static final int TOO_LARGE = 413;

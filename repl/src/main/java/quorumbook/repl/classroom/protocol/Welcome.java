@@ -1,6 +1,7 @@
 package quorumbook.repl.classroom.protocol;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -9,8 +10,10 @@ import java.util.Set;
  * @param name the learner's name in the class, which has a number if it was taken
  * @param exercises the ids of the exercises of the teacher's course
  * @param knownMistakes the digests of the wrong answers that have a name; a workbook sends no other digest
+ * @param dueDates absent if the class runs an earlier release
  */
-public record Welcome(String name, List<String> exercises, Set<String> knownMistakes) {
+public record Welcome(
+        String name, List<String> exercises, Set<String> knownMistakes, Optional<List<DueDate>> dueDates) {
     public Welcome {
         exercises = List.copyOf(exercises);
         knownMistakes = Set.copyOf(knownMistakes);

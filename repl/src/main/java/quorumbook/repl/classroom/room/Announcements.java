@@ -6,17 +6,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.SafeText;
 
-/** The teacher's messages to everybody. A learner who waits for the next one holds no thread. */
+/** The teacher's messages to everybody, and answers to single learners. A learner who waits for the next one holds no thread. */
 public final class Announcements {
     private static final int KEPT = 10;
 
@@ -26,50 +30,91 @@ public final class Announcements {
     private final Path file;
     private final InstantSource clock;
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
-    private volatile List<Inbox.Message> messages;
+    private volatile Content content;
+
+    /** @param answers by the id of a workbook; absent in the files of earlier releases */
+    record Content(List<Inbox.Message> messages, Optional<Map<Integer, List<Inbox.Message>>> answers) {
+        Map<Integer, List<Inbox.Message>> byWorkbook() {
+            return answers.orElse(Map.of());
+        }
+    }
 
     public Announcements(ClassFolder folder, InstantSource clock) throws IOException {
         this.file = folder.messages();
         this.clock = clock;
-        this.messages = Files.exists(file) ? Json.readFile(file, Inbox.class).messages() : List.of();
+        this.content =
+                Files.exists(file) ? Json.readFile(file, Content.class) : new Content(List.of(), Optional.empty());
     }
 
     /** @throws IllegalArgumentException with a message for the teacher, if the text is empty or too long */
     public synchronized void send(String typed) throws IOException {
+        store(new Content(appended(content.messages(), typed), content.answers()));
+    }
+
+    /** Like {@link #send}, for one learner. An answer waits for them however long they are away. */
+    public synchronized void answer(ClassRow learner, String typed) throws IOException {
+        Map<Integer, List<Inbox.Message>> answers = new HashMap<>(content.byWorkbook());
+        for (Learner workbook : learner.workbooks()) {
+            int id = workbook.identity().id();
+            answers.put(id, appended(answers.getOrDefault(id, List.of()), typed));
+        }
+        store(new Content(content.messages(), Optional.of(answers)));
+    }
+
+    private List<Inbox.Message> appended(List<Inbox.Message> earlier, String typed) {
         String text = SafeText.message(typed);
         if (text.isEmpty()) {
             throw new IllegalArgumentException("Type a message first.");
         }
-        List<Inbox.Message> next =
-                new ArrayList<>(messages.subList(Math.max(0, messages.size() - KEPT + 1), messages.size()));
-        int lastId = messages.stream().mapToInt(Inbox.Message::id).max().orElse(0);
-        next.add(new Inbox.Message(lastId + 1, clock.instant(), text));
-        Json.writeFile(file, new Inbox(next));
-        messages = List.copyOf(next);
+        int lastId = Stream.concat(
+                        content.messages().stream(),
+                        content.byWorkbook().values().stream().flatMap(List::stream))
+                .mapToInt(Inbox.Message::id)
+                .max()
+                .orElse(0);
+        return Stream.concat(
+                        earlier.stream().skip(Math.max(0, earlier.size() - KEPT + 1)),
+                        Stream.of(new Inbox.Message(lastId + 1, clock.instant(), text)))
+                .toList();
+    }
+
+    private void store(Content next) throws IOException {
+        Json.writeFile(file, next);
+        content = next;
         List.copyOf(waiting).forEach(Runnable::run);
     }
 
-    /** The recent messages with a greater id. */
+    /** The recent messages to everybody with a greater id. */
     public Inbox after(int id) {
+        return after(id, 0);
+    }
+
+    private Inbox after(int id, int workbook) {
+        Content now = content;
         Instant oldest = clock.instant().minus(LIFETIME);
-        return new Inbox(messages.stream()
-                .filter(each -> each.id() > id && each.sent().isAfter(oldest))
+        return new Inbox(Stream.concat(
+                        now.messages().stream().filter(each -> each.sent().isAfter(oldest)),
+                        now.byWorkbook().getOrDefault(workbook, List.of()).stream())
+                .filter(each -> each.id() > id)
+                .sorted(Comparator.comparingInt(Inbox.Message::id))
                 .toList());
     }
 
-    /** Completes once there is a message with a greater id, or with an empty inbox after {@code timeout}. */
-    public CompletableFuture<Inbox> awaitAfter(int id, Duration timeout) {
+    /** Completes once that workbook has a message with a greater id, or with an empty inbox after {@code timeout}. */
+    public CompletableFuture<Inbox> awaitAfter(int id, int workbook, Duration timeout) {
         CompletableFuture<Boolean> signal = new CompletableFuture<>();
-        Runnable wake = () -> signal.complete(true);
+        Runnable wake = () -> {
+            if (!after(id, workbook).messages().isEmpty()) {
+                signal.complete(true);
+            }
+        };
         // Registered before the test, so that a message in between is not missed.
         waiting.add(wake);
-        if (!after(id).messages().isEmpty()) {
-            signal.complete(true);
-        }
+        wake.run();
         return signal.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(any -> {
                     waiting.remove(wake);
-                    return after(id);
+                    return after(id, workbook);
                 });
     }
 }

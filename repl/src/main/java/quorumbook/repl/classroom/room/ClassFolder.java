@@ -16,6 +16,9 @@ public final class ClassFolder implements AutoCloseable {
     /** Closing a second channel to the lock file would release this JVM's lock on POSIX systems. */
     private static final Set<Path> OPEN_HERE = ConcurrentHashMap.newKeySet();
 
+    static final String SUBMISSIONS = "submissions";
+    static final String EARLIER = "earlier";
+    static final String LEARNER_FILE = "\\d{1,9}\\.json";
     private static final String STATE = "private";
 
     private final Path root;
@@ -75,12 +78,12 @@ public final class ClassFolder implements AutoCloseable {
 
     /** The latest submission of each learner and exercise, in the layout that {@code grade} reads. */
     public Path submissions() {
-        return root.resolve("submissions");
+        return root.resolve(SUBMISSIONS);
     }
 
     /** Submissions that were replaced. */
     Path earlier() {
-        return root.resolve("earlier");
+        return root.resolve(EARLIER);
     }
 
     public Path settings() {
@@ -95,8 +98,28 @@ public final class ClassFolder implements AutoCloseable {
         return root.resolve(STATE).resolve("messages.json");
     }
 
+    Path root() {
+        return root;
+    }
+
     Path learners() {
+        return learners(root);
+    }
+
+    static Path learners(Path root) {
         return root.resolve(STATE).resolve("learners");
+    }
+
+    static Path register(Path root) {
+        return root.resolve(STATE).resolve("register.json");
+    }
+
+    static Path arrivals(Path root, Learner.Identity workbook) {
+        return root.resolve(STATE).resolve("arrivals").resolve(workbook.folder() + ".json");
+    }
+
+    static Path feedback(Path root) {
+        return root.resolve(STATE).resolve("feedback");
     }
 
     /** The names in a folder; none if the teacher has removed it. */

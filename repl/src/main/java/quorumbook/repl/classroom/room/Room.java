@@ -8,11 +8,14 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.JoinRequest;
 import quorumbook.repl.classroom.protocol.Json;
@@ -31,8 +34,10 @@ public final class Room {
     private final Runnable onChange;
     private final Map<String, Member> byTokenHash = new ConcurrentHashMap<>();
     private int lastId;
+    private volatile Register register;
 
-    private Room(ClassFolder folder, Curriculum curriculum, InstantSource clock, Runnable onChange) {
+    private Room(ClassFolder folder, Curriculum curriculum, InstantSource clock, Runnable onChange, Register register) {
+        this.register = register;
         this.folder = folder;
         this.curriculum = curriculum;
         this.clock = clock;
@@ -50,9 +55,9 @@ public final class Room {
             Runnable onChange,
             Consumer<String> warnings)
             throws IOException {
-        Room room = new Room(folder, curriculum, clock, onChange);
+        Room room = new Room(folder, curriculum, clock, onChange, Register.read(ClassFolder.register(folder.root())));
         for (String name : ClassFolder.names(folder.learners())) {
-            if (name.matches("\\d{1,9}\\.json")) {
+            if (name.matches(ClassFolder.LEARNER_FILE)) {
                 room.lastId = Math.max(room.lastId, Integer.parseInt(name.replace(".json", "")));
                 room.load(folder.learners().resolve(name), warnings);
             }
@@ -74,10 +79,66 @@ public final class Room {
         return curriculum;
     }
 
+    /** One for each row that is not removed. */
     public List<Presence> snapshot() {
-        return byTokenHash.values().stream()
-                .map(member -> new Presence(member.learner(), member.lastHeard()))
+        return rows().stream()
+                .filter(row -> !row.removed())
+                .map(row -> row.presence(workbook -> member(workbook).lastHeard()))
                 .toList();
+    }
+
+    public List<ClassRow> rows() {
+        return register.rows(byTokenHash.values().stream().map(Member::learner));
+    }
+
+    /** @throws IllegalArgumentException with a message for the teacher */
+    public ClassRow row(int id) {
+        return rows().stream()
+                .filter(row -> row.id() == id)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("That row is gone. Choose the learner again."));
+    }
+
+    public ClassRow rowOf(Member member) {
+        Register now = register;
+        String row = now.rowOf(member.learner());
+        return now.rows(byTokenHash.values().stream()
+                        .map(Member::learner)
+                        .filter(each -> now.rowOf(each).equals(row)))
+                .get(0);
+    }
+
+    private Member member(Learner workbook) {
+        return Objects.requireNonNull(byTokenHash.get(workbook.identity().tokenHash()));
+    }
+
+    public boolean isJoiningClosed() {
+        return register.joiningClosed();
+    }
+
+    /** Workbooks that have joined can always return. */
+    public synchronized void setJoiningClosed(boolean closed) throws IOException {
+        store(register.draft(closed));
+    }
+
+    synchronized void decide(Consumer<Register> change) throws IOException {
+        Register draft = register.draft(register.joiningClosed());
+        change.accept(draft);
+        store(draft);
+    }
+
+    private void store(Register next) throws IOException {
+        Json.writeFile(ClassFolder.register(folder.root()), next);
+        register = next;
+        onChange.run();
+    }
+
+    private void requireNotRemoved(Member member) {
+        if (register.hasRemoved(member.learner())) {
+            throw new RefusedException(
+                    RefusedException.LEFT,
+                    "Your teacher has removed this workbook from the class. If that is a mistake, ask them to restore it.");
+        }
     }
 
     /** Only the token decides who somebody is. A known one returns to its place, and a name that is taken gets a number. */
@@ -88,9 +149,14 @@ public final class Room {
         String tokenHash = Sha256.of(request.token());
         Member known = byTokenHash.get(tokenHash);
         if (known != null) {
+            requireNotRemoved(known);
             known.heard(clock.instant());
             update(known, learner -> learner.withLeft(false));
             return known;
+        }
+        if (register.joiningClosed()) {
+            throw new RefusedException(
+                    RefusedException.FORBIDDEN, "The class takes no new learners. Ask your teacher to open joining.");
         }
         if (byTokenHash.size() >= Limits.LEARNERS) {
             throw new RefusedException(
@@ -122,6 +188,7 @@ public final class Room {
         byTokenHash
                 .values()
                 .forEach(each -> taken.add(FolderNames.folded(each.identity().folder())));
+        register.names().values().forEach(each -> taken.add(FolderNames.folded(FolderNames.of(each, curriculum))));
         String base = FolderNames.of(name, curriculum);
         if (!taken.contains(FolderNames.folded(base))) {
             return new Learner.Identity(lastId + 1, name, base, tokenHash);
@@ -139,6 +206,7 @@ public final class Room {
         if (member == null) {
             throw new RefusedException(RefusedException.UNAUTHORIZED, "The class does not know this workbook.");
         }
+        requireNotRemoved(member);
         if (member.learner().left()) {
             throw new RefusedException(RefusedException.LEFT, "You have left the class.");
         }
@@ -146,10 +214,21 @@ public final class Room {
         return member;
     }
 
-    public Welcome welcome(Member member) {
+    public Welcome welcome(Member member, List<DueDate> dueDates) {
         List<String> exercises =
                 curriculum.exercises().stream().map(Curriculum.Exercise::id).toList();
-        return new Welcome(member.identity().name(), exercises, curriculum.mistakeDigests());
+        return new Welcome(rowOf(member).name(), exercises, curriculum.mistakeDigests(), Optional.of(dueDates));
+    }
+
+    public Feedback feedback(Member member) {
+        try {
+            return new FeedbackFiles(folder.root()).of(rowOf(member));
+        } catch (IOException e) {
+            // A temporary refusal would be repeated, and hold up the workbook's hand-ins.
+            throw new RefusedException(
+                    RefusedException.INVALID,
+                    "The class cannot read its feedback. Ask your teacher to release it again.");
+        }
     }
 
     public void leave(Member member) throws IOException {
@@ -168,11 +247,9 @@ public final class Room {
         });
     }
 
-    public void lowerHand(int learnerId) throws IOException {
-        for (Member member : byTokenHash.values()) {
-            if (member.identity().id() == learnerId) {
-                update(member, learner -> learner.withHand(Optional.empty()));
-            }
+    public void lowerHand(int rowId) throws IOException {
+        for (Learner workbook : row(rowId).workbooks()) {
+            update(member(workbook), learner -> learner.withHand(Optional.empty()));
         }
     }
 
@@ -183,7 +260,7 @@ public final class Room {
                         RefusedException.INVALID,
                         "The class's course has no such exercise. Ask your teacher which --course to use."));
         synchronized (member) {
-            new SubmissionStore(folder).store(member.identity(), exercise, submission);
+            new SubmissionStore(folder).store(member.identity(), exercise, submission, clock.instant());
             update(member, learner -> learner.withHandedIn(exercise.id()));
         }
     }

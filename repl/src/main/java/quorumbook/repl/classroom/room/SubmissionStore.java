@@ -3,8 +3,10 @@ package quorumbook.repl.classroom.room;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.file.PrivateFiles;
@@ -16,16 +18,23 @@ record SubmissionStore(ClassFolder folder) {
     private static final int BLOCK_BYTES = 4096;
 
     /** Copies the version before to {@code earlier/} first, so that a crash at any point leaves every acknowledged version. */
-    void store(Learner.Identity learner, Curriculum.Exercise exercise, byte[] submission) throws IOException {
+    void store(Learner.Identity learner, Curriculum.Exercise exercise, byte[] submission, Instant now)
+            throws IOException {
         Path own = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
         Path earlier = PrivateFiles.folder(folder.earlier()).resolve(learner.folder());
         Path file = own.resolve(exercise.id() + ".jsh");
+        // The time is stored before the file, so that no file lacks it. An unchanged file keeps the time that it has.
+        Path log = ClassFolder.arrivals(folder.root(), learner);
         if (Files.exists(file)) {
             byte[] before = StoredFile.bytes(file);
             if (!Arrays.equals(before, submission)) {
                 requireSpace(size(own) + size(earlier) + submission.length);
                 PrivateFiles.write(nextVersion(earlier, exercise), before);
+                Json.writeFile(
+                        log, ArrivalLog.read(log).listing(exercise.id(), before).with(exercise.id(), submission, now));
             }
+        } else {
+            Json.writeFile(log, ArrivalLog.read(log).with(exercise.id(), submission, now));
         }
         // Also if it is unchanged: the process that wrote it may have been killed before its last fsync.
         PrivateFiles.write(file, submission);

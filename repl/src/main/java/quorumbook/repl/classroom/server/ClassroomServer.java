@@ -19,6 +19,7 @@ import quorumbook.repl.classroom.room.Announcements;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.net.http.PageUpdates;
@@ -42,7 +43,12 @@ public final class ClassroomServer implements Closeable {
      * @throws IOException with a message that can follow "The class cannot start:"
      */
     public ClassroomServer(
-            Path root, Curriculum curriculum, ListenOptions listen, InstantSource clock, Consumer<String> warnings)
+            Path root,
+            Curriculum curriculum,
+            TermFiles term,
+            ListenOptions listen,
+            InstantSource clock,
+            Consumer<String> warnings)
             throws IOException, InterruptedException {
         try {
             ClassFolder folder = ClassFolder.open(root);
@@ -74,6 +80,7 @@ public final class ClassroomServer implements Closeable {
 
             LearnerEndpoint endpoint = new LearnerEndpoint(
                     room,
+                    term,
                     announcements,
                     new AccessControl(room, settings.joinCode(), clock),
                     storageWarning(root, clock, warnings));
@@ -85,7 +92,7 @@ public final class ClassroomServer implements Closeable {
             PageGuard guard = new PageGuard(settings.pageToken());
             WebServer teacher = WebServer.start(config -> {
                 Connectors.plain(config, pageSocket);
-                new TeacherPage(room, announcements, invitation, guard, updates, clock).install(config);
+                new TeacherPage(room, term, announcements, invitation, guard, updates, clock).install(config);
             });
             resources.push(teacher::close);
             resources.push(updates::close);

@@ -15,9 +15,11 @@ import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.classroom.room.Announcements;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.classroom.room.TermFiles;
 
 /**
  * The routes that workbooks call. None of them returns anything of another learner.
@@ -25,38 +27,47 @@ import quorumbook.repl.classroom.room.Room;
  * @param storageFailures is told when a change could not be written
  */
 record LearnerEndpoint(
-        Room room, Announcements announcements, AccessControl access, Consumer<Exception> storageFailures) {
+        Room room,
+        TermFiles term,
+        Announcements announcements,
+        AccessControl access,
+        Consumer<Exception> storageFailures) {
     void install(JavalinConfig config) {
         config.routes.post(Endpoints.JOIN, request -> {
             access.checkJoin(request.ip(), bearer(request));
-            respond(request, room.welcome(access.withinRate(room.join(read(request, JoinRequest.class)))));
+            respond(request, welcome(access.withinRate(room.join(read(request, JoinRequest.class)))));
         });
-        config.routes.get(Endpoints.MEMBERSHIP, request -> respond(request, room.welcome(sender(request))));
+        config.routes.get(Endpoints.MEMBERSHIP, request -> respond(request, welcome(sender(request))));
         config.routes.delete(Endpoints.MEMBERSHIP, request -> room.leave(sender(request)));
         config.routes.post(
                 Endpoints.PROGRESS, request -> room.report(sender(request), read(request, ProgressUpdate.class)));
         config.routes.put(Endpoints.HAND, request -> room.raiseHand(sender(request), read(request, HelpRequest.class)));
         config.routes.delete(
                 Endpoints.HAND,
-                request -> room.lowerHand(sender(request).identity().id()));
+                request -> room.lowerHand(room.rowOf(sender(request)).id()));
         config.routes.put(
                 Endpoints.SUBMISSIONS + "<exercise>",
                 request -> room.handIn(
                         sender(request), request.pathParam("exercise"), body(request, Limits.SUBMISSION_BYTES)));
+        config.routes.get(Endpoints.FEEDBACK, request -> respond(request, room.feedback(sender(request))));
         config.routes.get(Endpoints.INBOX, this::poll);
         config.routes.exception(RefusedException.class, (refusal, request) -> refuse(request, refusal));
         config.routes.exception(IOException.class, this::notStored);
         config.routes.exception(InvalidPathException.class, this::notStored);
     }
 
+    private Welcome welcome(Member member) {
+        return room.welcome(member, term.dueDates(room, member));
+    }
+
     private void poll(Context request) {
-        sender(request);
+        int workbook = sender(request).identity().id();
         String after = Objects.requireNonNullElse(request.queryParam("after"), "");
         if (!after.matches("\\d{1,9}")) {
             throw new RefusedException(RefusedException.INVALID, "The parameter 'after' must be a message's id, or 0.");
         }
         request.future(() -> announcements
-                .awaitAfter(Integer.parseInt(after), Limits.LONG_POLL)
+                .awaitAfter(Integer.parseInt(after), workbook, Limits.LONG_POLL)
                 .thenAccept(inbox -> respond(request, inbox)));
     }
 

@@ -5,12 +5,18 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Announcements;
+import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.classroom.room.RowEditor;
+import quorumbook.repl.classroom.room.TermFiles;
 import quorumbook.repl.classroom.view.Dashboard;
+import quorumbook.repl.classroom.view.Enrolment;
 import quorumbook.repl.classroom.view.PageModel;
+import quorumbook.repl.classroom.view.RowForm;
 import quorumbook.repl.classroom.view.ViewOptions;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
@@ -21,11 +27,13 @@ import quorumbook.repl.page.timeline.Timeline;
 /** The routes of the teacher's page. */
 record TeacherPage(
         Room room,
+        TermFiles term,
         Announcements announcements,
         Invitation invitation,
         PageGuard guard,
         PageUpdates updates,
         InstantSource clock) {
+    private static final String HTML = "text/html; charset=utf-8";
     private static final String TEXT = "text/plain; charset=utf-8";
 
     void install(JavalinConfig config) {
@@ -41,9 +49,12 @@ record TeacherPage(
             announcements.send(request.body());
             updates.signal();
         });
-        config.routes.delete(
-                guard.path("hands/{learner}"),
-                request -> room.lowerHand(Integer.parseInt(request.pathParam("learner"))));
+        config.routes.delete(guard.path("hands/{learner}"), request -> room.lowerHand(row(request)));
+        config.routes.post(guard.path("hands/{learner}"), request -> {
+            announcements.answer(room.row(row(request)), request.body());
+            room.lowerHand(row(request));
+        });
+        installRowEditor(config);
         config.routes.exception(
                 IllegalArgumentException.class,
                 (wrong, request) -> request.status(HttpStatus.BAD_REQUEST)
@@ -56,15 +67,45 @@ record TeacherPage(
                         .result("The class's folder cannot be written. Free some disk space, and try again."));
     }
 
+    private void installRowEditor(JavalinConfig config) {
+        RowEditor editor = new RowEditor(room);
+        String path = guard.path("learners/{learner}");
+        config.routes.get(
+                path,
+                request -> request.contentType(HTML)
+                        .result(Templates.render(
+                                "classroom/rowForm.jte", RowForm.of(room, request.pathParam("learner")))));
+        config.routes.post(path + "/rename", request -> editor.rename(row(request), request.body()));
+        config.routes.post(path + "/merge", request -> editor.merge(row(request), Integer.parseInt(request.body())));
+        config.routes.post(path + "/separate", request -> editor.separate(row(request)));
+        config.routes.post(path + "/remove", request -> editor.remove(row(request)));
+        config.routes.post(path + "/restore", request -> editor.restore(row(request)));
+        config.routes.post(guard.path("joining/close"), request -> room.setJoiningClosed(true));
+        config.routes.post(guard.path("joining/open"), request -> room.setJoiningClosed(false));
+    }
+
+    private static int row(Context request) {
+        return Integer.parseInt(request.pathParam("learner"));
+    }
+
     private void page(Context request) {
         ViewOptions options = options(request);
         PageModel page =
                 new PageModel(invitation.toString(), room.curriculum().exercises(), options, dashboard(options));
-        request.contentType("text/html; charset=utf-8").result(Templates.render("classroom/page.jte", page));
+        request.contentType(HTML).result(Templates.render("classroom/page.jte", page));
     }
 
     private Dashboard dashboard(ViewOptions options) {
-        return Dashboard.of(room.curriculum(), room.snapshot(), announcements.after(0), options, clock.instant());
+        List<ClassRow> rows = room.rows();
+        TermFiles.Applied files = term.applyTo(rows);
+        return Dashboard.of(
+                room.curriculum(),
+                room.snapshot(),
+                announcements.after(0),
+                options,
+                clock.instant(),
+                files.deadlines().term(),
+                Enrolment.of(rows, files, room.isJoiningClosed()));
     }
 
     private static ViewOptions options(Context request) {

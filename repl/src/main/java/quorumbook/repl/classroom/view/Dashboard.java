@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.grading.term.Term;
 
 /**
  * The part of the teacher's page that changes. In projector mode this model holds no name, so no template can show one.
@@ -31,14 +32,21 @@ public record Dashboard(
         List<CommonFailure> failures,
         List<Histogram> predictions,
         Grid grid,
-        String lastMessage) {
+        String lastMessage,
+        Enrolment enrolment) {
     private static final int MOST_FAILURES = 8;
 
     /** How many learners are in one state of the exercise in focus. */
     public record Share(CellState state, String label, int learners) {}
 
     public static Dashboard of(
-            Curriculum curriculum, List<Room.Presence> room, Inbox sent, ViewOptions options, Instant now) {
+            Curriculum curriculum,
+            List<Room.Presence> room,
+            Inbox sent,
+            ViewOptions options,
+            Instant now,
+            Term term,
+            Enrolment enrolment) {
         List<LearnerStatus> all = room.stream()
                 .map(each -> new LearnerStatus(each.learner(), each.lastHeard(), curriculum, now))
                 .sorted(Comparator.comparing(LearnerStatus::name, Collator.getInstance(Locale.ROOT)))
@@ -60,8 +68,14 @@ public record Dashboard(
                 chosen.map(exercise -> CommonFailure.in(exercise, members))
                         .orElseGet(() -> currentFailures(curriculum, members)),
                 focus.map(exercise -> Histogram.of(exercise, members)).orElse(List.of()),
-                Grid.of(curriculum, all, focus, options.projector()),
-                options.projector() ? "" : lastMessage(sent, now));
+                Grid.of(
+                        curriculum,
+                        all,
+                        focus,
+                        chosen.isPresent() ? term.with(options.exercise()) : term.current(now),
+                        options.projector()),
+                options.projector() ? "" : lastMessage(sent, now),
+                options.projector() ? enrolment.withoutNames() : enrolment);
     }
 
     /** Learners who are away decide only if nobody is connected. Of equals, the first in the syllabus wins. */

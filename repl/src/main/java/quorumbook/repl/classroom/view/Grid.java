@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.grading.term.Assignment;
 
-/** A row for each learner and a column for each exercise. */
-public record Grid(List<Track> tracks, List<Column> columns, List<Row> rows) {
+/** A row for each learner and a column for each exercise, or for each of one assignment. */
+public record Grid(Optional<Assignment> assignment, List<Track> tracks, List<Column> columns, List<Row> rows) {
     public record Track(String title, int columns) {}
 
     public record Column(String exercise, String name, boolean inFocus) {}
@@ -31,42 +32,48 @@ public record Grid(List<Track> tracks, List<Column> columns, List<Row> rows) {
             Curriculum curriculum,
             List<LearnerStatus> learners,
             Optional<Curriculum.Exercise> focus,
+            Optional<Assignment> assignment,
             boolean projector) {
+        List<Curriculum.Exercise> shown = curriculum.exercises().stream()
+                .filter(each ->
+                        assignment.isEmpty() || assignment.get().exercises().contains(each.id()))
+                .toList();
         Map<String, Integer> tracks = new LinkedHashMap<>();
-        curriculum.exercises().forEach(each -> tracks.merge(each.track(), 1, Integer::sum));
-        List<Column> columns = curriculum.exercises().stream()
+        shown.forEach(each -> tracks.merge(each.track(), 1, Integer::sum));
+        List<Column> columns = shown.stream()
                 .map(each -> new Column(
                         each.id(),
                         each.name(),
                         focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
                 .toList();
         return new Grid(
+                assignment,
                 tracks.entrySet().stream()
                         .map(each -> new Track(each.getKey(), each.getValue()))
                         .toList(),
                 columns,
-                projector ? anonymousRows(learners) : namedRows(learners));
+                projector ? anonymousRows(learners, shown) : namedRows(learners, shown));
     }
 
-    private static List<Row> namedRows(List<LearnerStatus> learners) {
+    private static List<Row> namedRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
         return learners.stream()
                 .sorted(Comparator.comparing(each -> each.learner().left()))
                 .map(each -> {
                     String flag = flag(each);
                     String text = flag.equals("away") ? "away " + Wording.duration(each.since(each.lastHeard())) : flag;
-                    return new Row(each.learner().identity().id(), each.name(), flag, text, cells(each));
+                    return new Row(each.learner().identity().id(), each.name(), flag, text, cells(each, shown));
                 })
                 .toList();
     }
 
     /** Sorted by progress and without flags: the alphabet, or a hand that the room can see, would tell whose row it is. */
-    private static List<Row> anonymousRows(List<LearnerStatus> learners) {
+    private static List<Row> anonymousRows(List<LearnerStatus> learners, List<Curriculum.Exercise> shown) {
         List<Row> rows = new ArrayList<>();
         learners.stream()
                 .filter(each -> !each.learner().left())
                 .sorted(Comparator.comparingLong((LearnerStatus each) -> -passed(each))
                         .thenComparing(each -> each.learner().identity().tokenHash()))
-                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", cells(each))));
+                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", cells(each, shown))));
         return rows;
     }
 
@@ -86,10 +93,8 @@ public record Grid(List<Track> tracks, List<Column> columns, List<Row> rows) {
         return status.stuckFor().isPresent() ? "stuck" : "";
     }
 
-    private static List<Cell> cells(LearnerStatus status) {
-        return status.curriculum().exercises().stream()
-                .map(each -> cell(status, each))
-                .toList();
+    private static List<Cell> cells(LearnerStatus status, List<Curriculum.Exercise> shown) {
+        return shown.stream().map(each -> cell(status, each)).toList();
     }
 
     private static Cell cell(LearnerStatus status, Curriculum.Exercise exercise) {

@@ -48,12 +48,13 @@ final class Classroom50 implements Format {
                 .put("max-score", hundredths(Score.sum(results).max()));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
-            for (Row row : Row.of(each)) {
+            for (Row row : Row.withPoints(each)) {
                 ObjectNode test = tests.addObject()
                         .put("test-name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME))
                         .put("passed", row.verdict() == Outcome.PASS)
                         .put("score", hundredths(row.earned()))
                         .put("max-score", hundredths(row.max()));
+                Row.notes(List.of(each)).ifPresent(notes -> test.put("notes", notes));
                 if (row.verdict() != Outcome.PASS) {
                     test.put("message", row.message());
                 }

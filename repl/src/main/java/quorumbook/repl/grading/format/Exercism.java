@@ -39,6 +39,7 @@ final class Exercism implements Format {
 
     private static String text(Scored each) {
         ObjectNode root = JsonText.object().put("version", 3);
+        Row.notes(List.of(each)).ifPresent(notes -> root.put("notes", notes));
         List<Row> rows = Row.of(each);
         Outcome verdict = each.result().verdict();
         if (verdict == Outcome.UNKNOWN || verdict == Outcome.SKIPPED) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.rubric.Total;
 
 /**
  * A way to write down results that some program reads. The same results give the same files, whatever their order; a file is
@@ -20,4 +21,9 @@ public interface Format {
      * @return the files, all below the folder
      */
     List<Path> write(Path folder, List<Scored> results) throws IOException;
+
+    /** The same, with these sums if the format has a place for them. */
+    default List<Path> write(Path folder, List<Scored> results, List<Total> totals) throws IOException {
+        return write(folder, results);
+    }
 }

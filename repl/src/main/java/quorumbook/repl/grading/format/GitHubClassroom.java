@@ -62,11 +62,12 @@ final class GitHubClassroom implements Format {
         root.put("status", open ? "error" : status(results));
         // Of zero points the reporter tells Classroom nothing: what it knows already stands.
         root.put("max_score", open ? BigDecimal.ZERO : Score.sum(results).max());
+        Row.notes(results).ifPresent(notes -> root.put("notes", notes));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
             // A run is timed as a whole; no reader adds these up.
             long duration = each.result().took().toMillis();
-            for (Row row : counted(Row.of(each))) {
+            for (Row row : counted(Row.withPoints(each))) {
                 ObjectNode test = tests.addObject();
                 test.put("name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME));
                 test.put("status", status(row.verdict()));

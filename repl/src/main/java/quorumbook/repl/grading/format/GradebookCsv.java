@@ -14,6 +14,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.rubric.Total;
 
 /**
  * Two tables in RFC 4180: {@code gradebook.csv}, a row for each learner and a column for each exercise, and {@code
@@ -35,8 +36,10 @@ final class GradebookCsv implements Format {
             "limits",
             "seed",
             "attempt",
-            "graded at");
-    private static final int LONGEST_CELL = 300;
+            "graded at",
+            "flags",
+            "notes");
+    private static final int LONGEST_CELL = 3_000;
 
     @Override
     public String name() {
@@ -45,18 +48,24 @@ final class GradebookCsv implements Format {
 
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
+        return write(folder, results, List.of());
+    }
+
+    @Override
+    public List<Path> write(Path folder, List<Scored> results, List<Total> totals) throws IOException {
         return List.of(
-                AtomicFiles.write(folder.resolve("gradebook.csv"), gradebook(results)),
+                AtomicFiles.write(folder.resolve("gradebook.csv"), gradebook(results, totals)),
                 AtomicFiles.write(folder.resolve("attempts.csv"), attempts(results)));
     }
 
-    private static String gradebook(List<Scored> results) {
+    private static String gradebook(List<Scored> results, List<Total> totals) {
         SortedSet<String> exercises =
                 results.stream().map(each -> each.result().exercise()).collect(Collectors.toCollection(TreeSet::new));
         StringBuilder table = new StringBuilder();
         List<String> titles = new ArrayList<>(List.of("learner"));
         titles.addAll(exercises);
         titles.addAll(List.of("total", "max", "open", "for a person to see"));
+        totals.forEach(each -> titles.addAll(List.of(each.name() + " total", each.name() + " max")));
         line(table, titles);
         for (Map.Entry<String, List<Scored>> learner :
                 Ordered.byLearner(results).entrySet()) {
@@ -74,9 +83,14 @@ final class GradebookCsv implements Format {
             cells.add(plain(total.max()));
             cells.add(plain(total.open()));
             cells.add(String.join(" ", open));
+            totals.forEach(each -> cells.addAll(cells(each.of(own.values()))));
             line(table, cells);
         }
         return table.toString();
+    }
+
+    private static List<String> cells(Score total) {
+        return List.of(total.isForAPerson() ? "" : plain(total.earned()), plain(total.max()));
     }
 
     private static String points(Scored each) {
@@ -111,7 +125,9 @@ final class GradebookCsv implements Format {
                 // A spreadsheet would round a number of 19 digits.
                 "seed " + result.seed(),
                 result.attempt(),
-                result.gradedAt().toString());
+                result.gradedAt().toString(),
+                String.join(" ", each.adjustment().labels()),
+                each.adjustment().text());
     }
 
     private static String plain(BigDecimal number) {

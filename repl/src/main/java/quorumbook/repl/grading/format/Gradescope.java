@@ -86,7 +86,7 @@ final class Gradescope implements Format {
 
     /** Where the result does not name all checks, those that it leaves out are as the last submission has them. */
     private static List<Row> rows(Scored each, Before before) {
-        List<Row> rows = new ArrayList<>(Row.of(each));
+        List<Row> rows = new ArrayList<>(Row.withPoints(each));
         if (rows.get(rows.size() - 1).isOpenRest()) {
             rows.addAll(before.rowsBesides(each.result().exercise(), rows));
         }
@@ -132,6 +132,7 @@ final class Gradescope implements Format {
             if (each.isForAPerson() || each.result().verdict() != Outcome.PASS) {
                 lines.add(exercise + ": " + Words.of(each.result().verdict()));
             }
+            Row.notes(List.of(each)).ifPresent(lines::add);
             each.points().capped().ifPresent(why -> lines.add(exercise + ": " + why));
             each.result().limits().forEach(limit -> lines.add(exercise + ": " + limit));
         }

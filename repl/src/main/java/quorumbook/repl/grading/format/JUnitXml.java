@@ -102,6 +102,7 @@ final class JUnitXml implements Format {
         properties.put("points.max", points.max().toPlainString());
         properties.put("points.open", points.open().toPlainString());
         points.capped().ifPresent(why -> properties.put("points.capped", why));
+        Row.notes(List.of(each)).ifPresent(notes -> properties.put("points.notes", notes));
         properties.put("attempt", result.attempt());
         properties.put("seed", Long.toString(result.seed()));
         properties.put("submitted", result.submitted());

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import quorumbook.labs.history.Sentence;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.ResultJson;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.CheckPoints;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
@@ -39,6 +41,13 @@ final class NativeJson implements Format {
     private static String text(Scored each) {
         ObjectNode tree = (ObjectNode) clean(JsonText.MAPPER.readTree(ResultJson.write(each.result())));
         tree.set("points", points(each.points()));
+        if (!each.adjustment().equals(Adjustment.NONE)) {
+            ObjectNode adjustment =
+                    JsonText.object().put("comment", each.adjustment().comment());
+            each.adjustment().labels().forEach(adjustment.putArray("flags")::add);
+            each.adjustment().notes().stream().map(Sentence::toString).forEach(adjustment.putArray("notes")::add);
+            tree.set("adjustment", clean(adjustment));
+        }
         return JsonText.write(tree);
     }
 

@@ -8,6 +8,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.CheckPoints;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
@@ -48,6 +49,30 @@ record Row(
             rows.add(rest(result, points));
         }
         return rows;
+    }
+
+    /** For the formats that add up their rows: an override is one more row. */
+    static List<Row> withPoints(Scored scored) {
+        List<Row> rows = new ArrayList<>(of(scored));
+        if (scored.is(Adjustment.Flag.OVERRIDDEN)) {
+            Points points = scored.points();
+            String text = CleanText.line(scored.adjustment().text(), LONGEST_TEXT);
+            rows.add(new Row(
+                    Points.OVERRIDE,
+                    "the points that the teacher has set",
+                    points.earned().compareTo(points.max()) == 0 ? Outcome.PASS : Outcome.FAIL,
+                    text,
+                    text,
+                    points.earned(),
+                    points.max(),
+                    false));
+        }
+        return rows;
+    }
+
+    /** Lateness, overrides and comments, if there are any. */
+    static Optional<String> notes(List<Scored> results) {
+        return Optional.of(CleanText.block(Scored.notes(results), LONGEST_TEXT)).filter(text -> !text.isEmpty());
     }
 
     /** One of the rest, of which no more is known than that it was there in an earlier run. */

@@ -24,7 +24,7 @@ public final class Assigned {
         Set<String> assigned = exercises(results.stream()
                 .filter(result -> named.contains(result.exercise())
                         || !result.submitted().isEmpty()
-                        || !Unjudged.isNothing(result) && sameTrouble.getOrDefault(trouble(result), 0L) == 1)
+                        || !result.nothingHandedIn() && sameTrouble.getOrDefault(trouble(result), 0L) == 1)
                 .toList());
         return assigned.isEmpty() ? exercises(results) : assigned;
     }

@@ -10,6 +10,7 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Total;
 
 /**
  * The file for Canvas's gradebook import ({@code lib/gradebook_importer.rb}). It wants these first columns in this order, and finds a
@@ -40,11 +41,12 @@ final class CanvasCsv implements GradebookFormat {
     @Override
     public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
         List<String> current = exercises.current();
+        List<Total> columns = exercises.siteColumns();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(SiteCsv.header(STUDENT, current));
+        rows.add(SiteCsv.header(STUDENT, columns));
         rows.add(SiteCsv.row(
                 List.of(POINTS, "", "", "", ""),
-                current,
+                columns,
                 some -> grades.max(some).toPlainString()));
         List<Entry> written = new ArrayList<>();
         List<Entry> leftOut = new ArrayList<>();
@@ -63,7 +65,7 @@ final class CanvasCsv implements GradebookFormat {
                     entry.student().map(student -> student.cell(Column.SECTION)).orElse("");
             rows.add(SiteCsv.row(
                     List.of(name, entry.canvasId(), number, login, section),
-                    current,
+                    columns,
                     some -> SiteCsv.number(entry.pointsForASite(some))));
         }
         return new Written(

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
@@ -19,12 +18,13 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
         entries = List.copyOf(entries);
     }
 
-    /** @param matching of the learners of these results, if there is a roster */
-    public static ClassGrades of(
-            List<AttemptResult> results, Learners learners, Optional<Matching> matching, Rubric rubric) {
-        Entries entries = new Entries(results, learners, rubric);
+    /** @param results the latest of each learner and exercise */
+    public static ClassGrades of(List<AttemptResult> results, People people, Scoring scoring) {
         return new ClassGrades(
-                matching.map(entries::ofStudents).orElseGet(entries::ofLearners), matching.map(Matching::roster));
+                people.all().stream()
+                        .map(new Entries(results, people, scoring)::of)
+                        .toList(),
+                people.matching().map(Matching::roster));
     }
 
     /** The results of all rows, each under its row's key. */
@@ -46,7 +46,7 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
     }
 
     /** What these exercises are worth together. */
-    BigDecimal max(List<String> exercises) {
+    public BigDecimal max(List<String> exercises) {
         List<Scored> oneOfEach = exercises.stream()
                 .flatMap(exercise -> entries.stream()
                         .flatMap(entry -> entry.of(List.of(exercise)))

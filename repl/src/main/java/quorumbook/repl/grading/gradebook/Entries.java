@@ -1,87 +1,68 @@
 package quorumbook.repl.grading.gradebook;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import quorumbook.repl.grading.intake.Identity;
-import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Student;
-import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** Sorts results into the rows of a gradebook. */
 final class Entries {
-    private final Learners learners;
-    private final Rubric rubric;
+    private final People people;
+    private final Scoring scoring;
     private final Map<String, Map<String, AttemptResult>> byLearner = new TreeMap<>();
     private final Map<String, AttemptResult> latestOfExercise = new TreeMap<>();
-    private final Set<String> takenKeys = new HashSet<>();
 
-    Entries(List<AttemptResult> results, Learners learners, Rubric rubric) {
-        this.learners = learners;
-        this.rubric = rubric;
+    Entries(List<AttemptResult> results, People people, Scoring scoring) {
+        this.people = people;
+        this.scoring = scoring;
         results.stream().sorted(Comparator.comparing(AttemptResult::gradedAt)).forEach(result -> {
             byLearner.computeIfAbsent(result.learner(), any -> new TreeMap<>()).put(result.exercise(), result);
             latestOfExercise.put(result.exercise(), result);
-            takenKeys.add(result.learner().toLowerCase(Locale.ROOT));
         });
     }
 
-    List<Entry> ofLearners() {
-        return byLearner.keySet().stream().map(this::ofLearner).toList();
-    }
-
-    /** The students in the roster's order, then the submissions that are not matched. */
-    List<Entry> ofStudents(Matching matching) {
-        Map<Student, List<String>> keys = new HashMap<>();
-        matching.matched()
-                .forEach((key, student) ->
-                        keys.computeIfAbsent(student, any -> new ArrayList<>()).add(key));
-        return Stream.concat(
-                        matching.roster().students().stream()
-                                .map(student -> ofStudent(student, keys.getOrDefault(student, List.of()), matching)),
-                        byLearner.keySet().stream()
-                                .filter(key -> !matching.matched().containsKey(key))
-                                .map(this::ofLearner))
-                .toList();
-    }
-
-    private Entry ofLearner(String key) {
-        Map<String, Scored> results = new HashMap<>();
-        byLearner
-                .getOrDefault(key, Map.of())
-                .forEach((exercise, result) -> results.put(exercise, rubric.scored(result)));
-        return new Entry(key, learners.identity(key), Optional.empty(), results, Set.of());
-    }
-
-    private Entry ofStudent(Student student, List<String> keys, Matching matching) {
-        // A site's key goes first: its identity has the id that the site's import needs.
-        String key = keys.stream()
-                .min(Comparator.comparing(each -> learners.identity(each).site() == Identity.Site.NONE))
-                .orElseGet(() -> freeKey(student));
+    Entry of(Person person) {
         Map<String, Scored> results = new HashMap<>();
         Set<String> absent = new HashSet<>();
         latestOfExercise.forEach((exercise, like) -> {
-            List<AttemptResult> own = results(keys.stream(), exercise);
-            if (own.isEmpty()) {
-                absent.add(exercise);
+            List<AttemptResult> own = results(person.keys().stream(), exercise);
+            if (!own.isEmpty() || isExpected(person, exercise)) {
+                Scored scored = scoring.overrides()
+                        .apply(person, handedIn(person, exercise).orElseGet(() -> missing(person, own, like)), own);
+                results.put(
+                        exercise, new Scored(scored.result().of(person.key()), scored.points(), scored.adjustment()));
+                if (own.isEmpty() && !scored.is(Adjustment.Flag.OVERRIDDEN)) {
+                    absent.add(exercise);
+                }
             }
-            AttemptResult result = handedIn(key, own)
-                    .or(() -> perhapsUnmatched(key, student, like, matching))
-                    .orElseGet(() -> own.isEmpty() ? Unjudged.nothing(key, like) : own.get(0));
-            results.put(exercise, rubric.scored(result.of(key)));
         });
-        return new Entry(key, learners.identity(key), Optional.of(student), results, absent);
+        return new Entry(person, results, absent);
+    }
+
+    private boolean isExpected(Person person, String exercise) {
+        return person.student().isPresent()
+                || scoring.term().with(exercise).isPresent()
+                || scoring.overrides().has(person, exercise);
+    }
+
+    private Scored missing(Person person, List<AttemptResult> own, AttemptResult like) {
+        return scoring.rubric()
+                .scored(person.student()
+                        .flatMap(student -> perhapsUnmatched(
+                                person.key(), student, like, people.matching().orElseThrow()))
+                        .orElseGet(() -> own.isEmpty() ? Unjudged.nothing(person.key(), like) : own.get(0)));
     }
 
     private List<AttemptResult> results(Stream<String> keys, String exercise) {
@@ -90,15 +71,20 @@ final class Entries {
                 .toList();
     }
 
-    private static Optional<AttemptResult> handedIn(String key, List<AttemptResult> own) {
-        List<AttemptResult> handedIn =
-                own.stream().filter(result -> !Unjudged.isNothing(result)).toList();
+    private Optional<Scored> handedIn(Person person, String exercise) {
+        List<Scored> bySource = person.sources().stream()
+                .map(keys -> results(keys.stream(), exercise))
+                .filter(latest -> !latest.isEmpty())
+                .map(scoring.best())
+                .filter(each -> !each.result().nothingHandedIn())
+                .toList();
+        List<AttemptResult> handedIn = bySource.stream().map(Scored::result).toList();
         if (handedIn.stream().map(AttemptResult::submitted).distinct().count() <= 1) {
-            return handedIn.stream().findFirst();
+            return bySource.stream().min(Comparator.comparing(each -> each.is(Adjustment.Flag.LATE)));
         }
         String why = "different answers were handed in as " + learners(handedIn, " and ")
                 + "; remove the one that does not count, and its folder in receipts";
-        return Optional.of(Unjudged.open(key, handedIn.get(0), why));
+        return Optional.of(scoring.rubric().scored(Unjudged.open(person.key(), handedIn.get(0), why)));
     }
 
     /** A student gets no 0 while a submission that may be theirs is not matched. */
@@ -106,9 +92,10 @@ final class Entries {
             String key, Student student, AttemptResult like, Matching matching) {
         Stream<String> possible = matching.unmatched().entrySet().stream()
                 .filter(each -> each.getValue().isEmpty() || each.getValue().contains(student))
-                .map(Map.Entry::getKey);
+                .flatMap(each -> people.owner(each.getKey()).stream())
+                .flatMap(person -> person.keys().stream());
         List<AttemptResult> unmatched = results(possible, like.exercise()).stream()
-                .filter(result -> !Unjudged.isNothing(result))
+                .filter(result -> !result.nothingHandedIn())
                 .toList();
         if (unmatched.isEmpty()) {
             return Optional.empty();
@@ -121,17 +108,5 @@ final class Entries {
 
     private static String learners(List<AttemptResult> results, String between) {
         return String.join(between, results.stream().map(AttemptResult::learner).toList());
-    }
-
-    /** The key of a student without a submission, for this run's files only. */
-    private String freeKey(Student student) {
-        String plain =
-                student.label().replaceAll("[^\\p{L}\\p{N}\\p{M}._@]+", "-").replaceAll("^[-.@]+|[-.]+$", "");
-        String base = plain.isEmpty() ? "student" : plain;
-        String key = base;
-        for (int number = 2; !takenKeys.add(key.toLowerCase(Locale.ROOT)); number++) {
-            key = base + "~" + number;
-        }
-        return key;
     }
 }

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -14,21 +16,25 @@ import quorumbook.repl.grading.rubric.Scored;
 /**
  * One row of the gradebook.
  *
- * @param student empty without a roster, and for a submission that is not matched
  * @param results by exercise
- * @param absent the exercises for which the student is on the roster and in no download
+ * @param absent the exercises for which they are in no download, and have no override
  */
-public record Entry(
-        String key, Identity identity, Optional<Student> student, Map<String, Scored> results, Set<String> absent) {
+public record Entry(Person person, Map<String, Scored> results, Set<String> absent) {
     public Entry {
         results = Map.copyOf(results);
         absent = Set.copyOf(absent);
     }
 
+    public String key() {
+        return person.key();
+    }
+
     public String name() {
-        return student.map(Student::name)
-                .filter(name -> !name.isEmpty())
-                .orElse(identity.name().isEmpty() ? key : identity.name());
+        return person.name();
+    }
+
+    Optional<Student> student() {
+        return person.student();
     }
 
     /** The sum over these exercises; empty if a part of it is open, or if none of them has a result. */
@@ -43,13 +49,22 @@ public record Entry(
         return absent.containsAll(exercises) ? Optional.empty() : points(exercises);
     }
 
-    Stream<Scored> of(List<String> exercises) {
+    public Stream<Scored> of(List<String> exercises) {
         return exercises.stream().flatMap(exercise -> Stream.ofNullable(results.get(exercise)));
     }
 
     String canvasId() {
-        return student.map(Student::canvasId)
+        return siteId(Student::canvasId, Identity.Site.CANVAS);
+    }
+
+    String participant() {
+        return siteId(Student::participant, Identity.Site.MOODLE);
+    }
+
+    private String siteId(Function<Student, String> onRoster, Identity.Site site) {
+        return student()
+                .map(onRoster)
                 .filter(id -> !id.isEmpty())
-                .orElse(identity.site() == Identity.Site.CANVAS ? identity.id() : "");
+                .orElse(person.identity().site() == site ? person.identity().id() : "");
     }
 }

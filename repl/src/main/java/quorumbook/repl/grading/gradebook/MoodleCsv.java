@@ -9,6 +9,7 @@ import java.util.Optional;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Total;
 
 /**
  * The file for Moodle's gradebook import ({@code grade/import/csv}), or a {@link MoodleWorksheet} if the roster is one. That import
@@ -66,26 +67,26 @@ final class MoodleCsv implements GradebookFormat {
         List<Entry> students = grades.entries().stream()
                 .filter(entry -> !grades.isUnmatched(entry))
                 .toList();
+        List<Total> columns = exercises.siteColumns();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(SiteCsv.header(List.of(id.heading(), "Full name"), current));
+        rows.add(SiteCsv.header(List.of(id.heading(), "Full name"), columns));
         for (Entry entry : students) {
             rows.add(SiteCsv.row(
                     List.of(entry.student().orElseThrow().cell(id.column()), SiteCsv.name(entry)),
-                    current,
+                    columns,
                     some -> SiteCsv.number(entry.pointsForASite(some))));
         }
         List<String> notes = new ArrayList<>(SiteCsv.notes(
                 students, grades.entries().stream().filter(grades::isUnmatched).toList(), current));
-        notes.add(maximums(grades, current));
+        notes.add(maximums(grades, columns));
         return new Written(SiteCsv.write(folder.resolve("gradebook.csv"), rows), notes);
     }
 
     /** The file has no place for them. */
-    private static String maximums(ClassGrades grades, List<String> exercises) {
-        List<String> columns = SiteCsv.row(
-                List.of(),
-                exercises,
-                some -> SiteCsv.heading(some) + " " + grades.max(some).toPlainString());
+    private static String maximums(ClassGrades grades, List<Total> totals) {
+        List<String> columns = totals.stream()
+                .map(each -> each.name() + " " + grades.max(each.exercises()).toPlainString())
+                .toList();
         return "An item that the import creates has the maximum grade 100. Create the grade items first, with these maximums: %s."
                 .formatted(String.join(", ", columns));
     }

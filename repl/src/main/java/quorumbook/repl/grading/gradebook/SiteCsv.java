@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.format.CleanText;
+import quorumbook.repl.grading.rubric.Total;
 
 /** What the import files of the sites share: UTF-8, commas, a decimal point, and an empty cell where there are no final points. */
 final class SiteCsv {
-    private static final String TOTAL = "Quorumbook total";
+
     private static final int LONGEST_NAME = 200;
     private static final int MOST_NAMES = 12;
 
@@ -29,23 +31,15 @@ final class SiteCsv {
         return AtomicFiles.write(file, text.toString());
     }
 
-    /** These cells, a cell for each exercise, and one for their sum if there are several. */
-    static List<String> row(List<String> first, List<String> exercises, Function<List<String>, String> cell) {
-        List<String> row = new ArrayList<>(first);
-        exercises.forEach(exercise -> row.add(cell.apply(List.of(exercise))));
-        if (exercises.size() > 1) {
-            row.add(cell.apply(exercises));
-        }
-        return row;
+    /** These cells, and one for the exercises of each column. */
+    static List<String> row(List<String> first, List<Total> columns, Function<List<String>, String> cell) {
+        return Stream.concat(
+                        first.stream(), columns.stream().map(Total::exercises).map(cell))
+                .toList();
     }
 
-    static List<String> header(List<String> first, List<String> exercises) {
-        return row(first, exercises, SiteCsv::heading);
-    }
-
-    /** Of the column that holds the sum of these exercises. */
-    static String heading(List<String> exercises) {
-        return exercises.size() == 1 ? exercises.get(0) : TOTAL;
+    static List<String> header(List<String> first, List<Total> columns) {
+        return Stream.concat(first.stream(), columns.stream().map(Total::name)).toList();
     }
 
     static String number(Optional<BigDecimal> points) {

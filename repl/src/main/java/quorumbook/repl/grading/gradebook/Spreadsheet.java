@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import quorumbook.labs.io.AtomicFiles;
@@ -15,11 +16,14 @@ import quorumbook.repl.grading.format.CleanText;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.rubric.Total;
 
 /** The gradebook for Excel and LibreOffice. Names and ids are text cells, so 007123 keeps its zeros and =A1 is no formula. */
 final class Spreadsheet implements GradebookFormat {
     private static final List<String> WHO = List.of("Name", "Student ID", "Login or email", "Key");
-    private static final int LONGEST_CELL = 2_000;
+    private static final int LONGEST_CELL = 30_000;
     private static final int WIDE = 26;
 
     @Override
@@ -38,7 +42,14 @@ final class Spreadsheet implements GradebookFormat {
         try (Workbook workbook = new Workbook(bytes, "Quorumbook", null)) {
             Worksheet sheet = workbook.newWorksheet("Grades");
             List<String> assigned = exercises.assigned();
-            header(sheet, assigned);
+            header(
+                    sheet,
+                    Stream.concat(
+                                    assigned.stream(),
+                                    exercises.assignments().stream()
+                                            .map(each -> each.name() + " (of "
+                                                    + Score.plain(grades.max(each.exercises())) + ")"))
+                            .toList());
             BigDecimal max = grades.max(assigned);
             int row = 1;
             for (Entry entry : grades.entries()) {
@@ -48,6 +59,9 @@ final class Spreadsheet implements GradebookFormat {
                 }
                 for (String exercise : assigned) {
                     number(sheet, row, column++, entry.points(List.of(exercise)));
+                }
+                for (Total assignment : exercises.assignments()) {
+                    number(sheet, row, column++, entry.points(assignment.exercises()));
                 }
                 number(sheet, row, column++, entry.points(assigned));
                 number(sheet, row, column++, Optional.of(max));
@@ -71,7 +85,7 @@ final class Spreadsheet implements GradebookFormat {
     }
 
     private static List<String> who(Entry entry) {
-        Identity identity = entry.identity();
+        Identity identity = entry.person().identity();
         // The ids in Canvas's and Moodle's file names are no student numbers.
         String number = identity.site() == Identity.Site.GRADESCOPE ? identity.id() : "";
         return List.of(
@@ -92,12 +106,13 @@ final class Spreadsheet implements GradebookFormat {
         if (grades.isUnmatched(entry)) {
             notes.add("not matched to the roster");
         }
-        if (entry.of(exercises).allMatch(each -> Unjudged.isNothing(each.result()))) {
+        if (entry.of(exercises).allMatch(each -> each.result().nothingHandedIn())) {
             notes.add("nothing was handed in");
         }
         entry.of(exercises)
                 .filter(each -> each.isForAPerson())
                 .forEach(each -> notes.add(each.result().exercise() + " is open: " + each.whyOpen()));
+        Scored.notes(entry.of(exercises).toList()).lines().forEach(notes::add);
         return String.join("; ", notes);
     }
 

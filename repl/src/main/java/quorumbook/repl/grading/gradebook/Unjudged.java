@@ -14,13 +14,6 @@ final class Unjudged {
 
     private Unjudged() {}
 
-    static boolean isNothing(AttemptResult result) {
-        return result.blame() == Blame.LEARNER
-                && result.trouble()
-                        .filter(AttemptResult.NOTHING_HANDED_IN::equals)
-                        .isPresent();
-    }
-
     /** @param like any result of that exercise */
     static AttemptResult nothing(String learner, AttemptResult like) {
         return result(learner, like, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER);

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Tells archives by their names. */
 final class Archives {
     private static final Pattern TAR = Pattern.compile("(?is).*\\.(tar|tar\\.gz|tgz)");
-    private static final Pattern UNSUPPORTED = Pattern.compile("(?is).*\\.(rar|7z|gz|bz2|xz|zst)");
+    private static final Pattern UNSUPPORTED = Pattern.compile("(?is).*\\.(rar|gz|bz2|xz|zst)");
     private static final Pattern ENDING = Pattern.compile("(?i)(?<=.)(\\.tar)?\\.(zip|tar|tgz|rar|7z|gz|bz2|xz|zst)$");
 
     private Archives() {}
@@ -15,13 +15,20 @@ final class Archives {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
+    static boolean isSevenZip(String name) {
+        return name.toLowerCase(Locale.ROOT).endsWith(".7z");
+    }
+
     static boolean isTar(String name) {
         return TAR.matcher(name).matches();
     }
 
     /** Of any kind, whether it can be opened or not. */
     static boolean isArchive(String name) {
-        return isZip(name) || isTar(name) || UNSUPPORTED.matcher(name).matches();
+        return isZip(name)
+                || isTar(name)
+                || isSevenZip(name)
+                || UNSUPPORTED.matcher(name).matches();
     }
 
     static String withoutEnding(String name) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -122,7 +124,9 @@ final class Downloads {
                     new Identity(name.group(1), Site.MOODLE, name.group(2), ""),
                     shared ? name.group(1) + "_" + name.group(2) : name.group(1),
                     item.name(),
-                    new Renamed(own, item)));
+                    new Renamed(own, item),
+                    Arrival.UNKNOWN,
+                    false));
         });
         return uploads;
     }
@@ -134,8 +138,15 @@ final class Downloads {
                         new Identity(name.group(1), Site.CANVAS, name.group(2), ""),
                         name.group(1) + "_" + name.group(2),
                         item.name(),
-                        new Renamed(name.group(4) == null ? name.group(5) : name.group(4), item))));
+                        new Renamed(name.group(4) == null ? name.group(5) : name.group(4), item),
+                        canvasMark(name),
+                        false)));
         return uploads;
+    }
+
+    private static Arrival canvasMark(Matcher name) {
+        boolean late = name.group().substring(name.end(1), name.start(2)).equalsIgnoreCase("_late_");
+        return new Arrival(late ? Arrival.Kind.MARKED_LATE : Arrival.Kind.MARKED_PUNCTUAL, "");
     }
 
     /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, which gives the user's name. */
@@ -161,11 +172,13 @@ final class Downloads {
             if (byTime.size() > 1) {
                 remarks.add("%s has %d attempts; the last one is graded.".formatted(identity.name(), byTime.size()));
             }
-            latest.forEach(item -> uploads.add(new Upload(
+            byTime.forEach((time, items) -> items.forEach(item -> uploads.add(new Upload(
                     identity,
                     identity.login(),
                     item.name(),
-                    new Renamed(own.apply(item).orElse("receipt"), item))));
+                    new Renamed(own.apply(item).orElse("receipt"), item),
+                    Arrival.parse(time, "uuuu-MM-dd-HH-mm-ss", Locale.ROOT),
+                    !time.equals(byTime.lastKey())))));
         });
         return uploads;
     }
@@ -236,10 +249,23 @@ final class Downloads {
                         .filter(each -> !each.isEmpty())
                         .findFirst()
                         .orElse(folder.name());
-                uploads.add(new Upload(member, key, members.size() == 1 ? folder.name() : key, folder));
+                uploads.add(new Upload(
+                        member,
+                        key,
+                        members.size() == 1 ? folder.name() : key,
+                        folder,
+                        createdAt(submissions.get(folder.name())),
+                        false));
             }
         }
         return uploads;
+    }
+
+    private static Arrival createdAt(@Nullable Object submission) {
+        return submission instanceof Map<?, ?> fields
+                ? Arrival.parse(
+                        text(fields, ":created_at").replaceFirst("\\.\\d+", ""), "uuuu-MM-dd HH:mm:ss XXX", Locale.ROOT)
+                : Arrival.UNKNOWN;
     }
 
     private static String text(Map<?, ?> member, String field) {
@@ -254,7 +280,7 @@ final class Downloads {
             case CANVAS -> key.matches("(?i)[^_]+(_late)?_" + Pattern.quote(identity.id()) + "_\\d+_.+");
             case BLACKBOARD ->
                 key.matches(".+_" + Pattern.quote(Names.key(identity.login())) + "_attempt_\\d{4}(-\\d\\d){5}_.+");
-            case GRADESCOPE, NONE -> false;
+            case GRADESCOPE, NONE, CLASSROOM -> false;
         };
     }
 }

@@ -63,7 +63,7 @@ public record Earlier(Set<String> keys, Learners learners) {
                     case MOODLE -> now.name().equals(before.name());
                     case BLACKBOARD, GRADESCOPE ->
                         !now.login().isEmpty() && now.login().equalsIgnoreCase(before.login());
-                    case NONE -> false;
+                    case NONE, CLASSROOM -> false;
                 };
     }
 }

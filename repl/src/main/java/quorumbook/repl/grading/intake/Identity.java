@@ -15,7 +15,13 @@ public record Identity(String name, Site site, String id, String login) {
         MOODLE,
         CANVAS,
         BLACKBOARD,
-        GRADESCOPE
+        GRADESCOPE,
+        /** The learner has typed the name, or the teacher has corrected it. */
+        CLASSROOM;
+
+        public boolean isCourseSite() {
+            return this != NONE && this != CLASSROOM;
+        }
     }
 
     public Identity {

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.intake;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,11 +15,22 @@ import java.util.stream.Stream;
  * @param learner the learner's key: safe for a file's name, a table and a page
  * @param exercises by their id, in the order in which they were asked for; what was not handed in is absent
  * @param remarks sentences for the teacher: what was assumed, what was not taken and why
+ * @param revisions the versions that the classroom or the course site knows of, the oldest first
  */
-public record Intake(String learner, Identity identity, Map<String, Handed> exercises, List<String> remarks) {
+public record Intake(
+        String learner,
+        Identity identity,
+        Map<String, Handed> exercises,
+        List<String> remarks,
+        List<Revision> revisions) {
     public Intake {
         exercises = Collections.unmodifiableMap(new LinkedHashMap<>(exercises));
         remarks = List.copyOf(remarks);
+        revisions = List.copyOf(revisions);
+    }
+
+    public Intake(String learner, Identity identity, Map<String, Handed> exercises, List<String> remarks) {
+        this(learner, identity, exercises, remarks, List.of());
     }
 
     public Intake(String learner, Map<String, Handed> exercises, List<String> remarks) {
@@ -55,13 +67,33 @@ public record Intake(String learner, Identity identity, Map<String, Handed> exer
                 other,
                 identity,
                 exercises,
-                Stream.concat(remarks.stream(), Stream.of(why)).toList());
+                Stream.concat(remarks.stream(), Stream.of(why)).toList(),
+                revisions);
     }
 
     /** The same without the other exercises. */
     Intake only(Set<String> kept) {
         Map<String, Handed> some = new LinkedHashMap<>(exercises);
         some.keySet().retainAll(kept);
-        return new Intake(learner, identity, some, remarks);
+        return new Intake(learner, identity, some, remarks, revisions);
+    }
+
+    public Intake with(Identity known, List<Revision> history) {
+        return new Intake(learner, known, exercises, remarks, history);
+    }
+
+    /** The revisions, and any answer that is none of them. An exercise whose file needs a person has no versions. */
+    public List<Revision> versions() {
+        List<Revision> versions = new ArrayList<>(revisions);
+        exercises.forEach((exercise, handed) -> {
+            if (!(handed instanceof Handed.Text text)) {
+                versions.removeIf(each -> each.exercise().equals(exercise));
+            } else if (revisions.stream()
+                    .noneMatch(each ->
+                            each.exercise().equals(exercise) && each.text().equals(text))) {
+                versions.add(new Revision(exercise, text, Arrival.UNKNOWN, ""));
+            }
+        });
+        return versions;
     }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -11,8 +12,9 @@ import java.util.stream.Stream;
  *
  * @param learners one for each submission, no two with the same name, in an order that depends on nothing but their paths
  * @param remarks sentences for the teacher on what is no submission
+ * @param keys the learner's key by the real path of each submission
  */
-public record Intakes(List<Intake> learners, List<String> remarks) {
+public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, String> keys) {
     public Intakes {
         learners = List.copyOf(learners);
         remarks = List.copyOf(remarks);

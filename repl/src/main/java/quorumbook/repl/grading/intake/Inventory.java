@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
 
 /**
  * Every file of one submission that may be an answer, wherever it lies, and everything that could not be searched. Files are read
@@ -150,7 +151,9 @@ final class Inventory {
             if (packed) {
                 throw new Refusal("An archive in an archive is not opened. Hand in what is in it.");
             } else if (Archives.isTar(item.name())) {
-                tar(path, item.bytes(Zip.LARGEST));
+                flat(path, item.bytes(Zip.LARGEST), Tar::read);
+            } else if (Archives.isSevenZip(item.name())) {
+                flat(path, item.bytes(Zip.LARGEST), SevenZip::read);
             } else if (Archives.isZip(item.name())) {
                 try (Zip zip = Zip.open(item.bytes(Zip.LARGEST))) {
                     if (!zip.odd().isEmpty()) {
@@ -160,22 +163,23 @@ final class Inventory {
                     folder(path, zip.root(), true);
                 }
             } else {
-                throw new Refusal("Only zip and tar.gz are opened. Unpack it, and grade again.");
+                throw new Refusal(Message.of(
+                        "Only zip, 7z and tar.gz are opened. Unpack {0}, and grade again.", Names.shown(item.name())));
             }
         } catch (IOException e) {
             obstacle(path, e);
         }
     }
 
-    /** A tar is a flat list, so what {@link #folder} leaves out is found by a first pass over its names. */
-    private void tar(List<String> path, byte[] bytes) throws Refusal {
+    /** A tar or 7z is a flat list, so what {@link #folder} leaves out is found by a first pass over its names. */
+    private void flat(List<String> path, byte[] bytes, Tar.Reader reader) throws Refusal {
         Set<List<String>> launchers = new HashSet<>();
-        Tar.read(bytes, (inside, item) -> {
+        reader.read(bytes, (inside, item) -> {
             if (item.name().equals("quorumbook")) {
                 launchers.add(inside.subList(0, inside.size() - 1));
             }
         });
-        Tar.read(bytes, (inside, item) -> {
+        reader.read(bytes, (inside, item) -> {
             boolean leftOut = IntStream.range(0, inside.size())
                     .anyMatch(step -> !Item.isVisible(inside.get(step))
                             || GENERATED.contains(inside.get(step))

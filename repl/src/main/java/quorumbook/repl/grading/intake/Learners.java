@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import quorumbook.repl.file.StoredFile;
 import tools.jackson.core.JacksonException;
@@ -15,10 +17,13 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The identities of the learners in a grades folder, by key. A folder of the first release has no such file, and its learners are
  * known by their keys.
+ *
+ * @param rows for each workbook of a classroom, the key of the row that the teacher has put it in, or {@link #REMOVED}
  */
-public record Learners(Map<String, Identity> learners) {
+public record Learners(Map<String, Identity> learners, Map<String, String> rows) {
+    public static final String REMOVED = "";
     public static final String FILE = "learners.json";
-    public static final Learners NONE = new Learners(Map.of());
+    public static final Learners NONE = new Learners(Map.of(), Map.of());
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -26,6 +31,8 @@ public record Learners(Map<String, Identity> learners) {
 
     public Learners {
         learners = Collections.unmodifiableMap(new TreeMap<>(learners));
+        // Earlier releases did not write this field.
+        rows = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(rows, Map.of())));
     }
 
     /** @throws IllegalArgumentException if the file is there and cannot be read; the message says what to do */
@@ -49,7 +56,21 @@ public record Learners(Map<String, Identity> learners) {
     public Learners with(List<Intake> intakes) {
         Map<String, Identity> all = new TreeMap<>(learners);
         intakes.forEach(intake -> all.put(intake.learner(), intake.identity()));
-        return new Learners(all);
+        return new Learners(all, rows);
+    }
+
+    /** These, with what a classroom says now. */
+    public Learners and(Learners newer) {
+        Map<String, Identity> identities = new TreeMap<>(learners);
+        identities.putAll(newer.learners);
+        Map<String, String> allRows = new TreeMap<>(rows);
+        allRows.putAll(newer.rows);
+        return new Learners(identities, allRows);
+    }
+
+    /** The key under which that submission counts; empty if its learner was removed. */
+    public Optional<String> row(String key) {
+        return Optional.of(rows.getOrDefault(key, key)).filter(row -> !row.equals(REMOVED));
     }
 
     public String json() {

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,20 +62,28 @@ final class Submitters {
             }
         }
         Set<String> taken = new HashSet<>();
-        uploads.forEach((id, own) -> {
+        uploads.forEach((id, all) -> {
+            List<Upload> own = all.stream().filter(each -> !each.replaced()).toList();
             String key = earlier.keyOf(own);
             // If two learners match the same earlier key, the second gets a new one.
             String free = taken.add(key) ? key : Names.key(own.get(0).key());
+            Intake latest = intake(free, own);
             opened.put(
                     place(Path.of("downloads"), id),
-                    Intake.of(
-                            free,
-                            own.get(0).identity(),
-                            own.stream().map(Upload::item).toList(),
-                            exercises,
-                            known));
+                    latest.with(
+                            latest.identity(),
+                            Revision.in(all, some -> some.equals(own) ? latest : intake(free, some))));
         });
-        return new Intakes(narrowed(new Namesakes(earlier::knows).toldApart(opened, alone)), remarks);
+        List<Intake> learners = narrowed(new Namesakes(earlier::knows).toldApart(opened, alone));
+        Map<Path, String> keys = new HashMap<>();
+        Iterator<Intake> inOrder = learners.iterator();
+        opened.keySet().forEach(path -> keys.put(path, inOrder.next().learner()));
+        return new Intakes(learners, remarks, keys);
+    }
+
+    private Intake intake(String key, List<Upload> files) {
+        return Intake.of(
+                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), exercises, known);
     }
 
     /**

@@ -16,6 +16,12 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 final class Tar {
     private Tar() {}
 
+    /** An archive that is read from its first entry to its last. */
+    @FunctionalInterface
+    interface Reader {
+        void read(byte[] bytes, Visitor visitor) throws Refusal;
+    }
+
     /** Gets each entry that is no folder. The item can be read only during the call. */
     @FunctionalInterface
     interface Visitor {
@@ -32,14 +38,8 @@ final class Tar {
                 if (++entries > Item.MOST_ENTRIES || entry.isSparse()) {
                     throw new Refusal("The archive holds a sparse file, or more than " + Item.MOST_ENTRIES + " files.");
                 }
-                List<String> path = Stream.of(entry.getName().split("/", Inventory.DEEPEST))
-                        .filter(step -> !step.isEmpty() && !step.equals("."))
-                        .toList();
-                if (!entry.isDirectory() && !path.isEmpty()) {
-                    visitor.visit(
-                            path,
-                            new Entry(
-                                    path.get(path.size() - 1), Names.shown(String.join("/", path)), kind(entry), tar));
+                if (!entry.isDirectory()) {
+                    visit(entry.getName(), kind(entry), tar, visitor);
                 }
             }
             if (entries == 0) {
@@ -49,6 +49,16 @@ final class Tar {
             throw e;
         } catch (IOException | RuntimeException e) {
             throw damaged();
+        }
+    }
+
+    static void visit(String name, Item.Kind kind, InputStream content, Visitor visitor) {
+        List<String> path = Stream.of(name.split("/", Inventory.DEEPEST))
+                .filter(step -> !step.isEmpty() && !step.equals("."))
+                .toList();
+        if (!path.isEmpty()) {
+            visitor.visit(
+                    path, new Entry(path.get(path.size() - 1), Names.shown(String.join("/", path)), kind, content));
         }
     }
 
@@ -74,7 +84,7 @@ final class Tar {
                 : Item.Kind.OTHER;
     }
 
-    private static Refusal damaged() {
+    static Refusal damaged() {
         return new Refusal("The archive cannot be read: it is damaged or incomplete. Pack it again.");
     }
 

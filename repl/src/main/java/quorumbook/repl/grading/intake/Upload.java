@@ -5,5 +5,6 @@ package quorumbook.repl.grading.intake;
  *
  * @param key the same for this learner in every download of the course
  * @param entry its name in the download, after which the first release named the learner
+ * @param replaced whether the download also has a later attempt
  */
-record Upload(Identity identity, String key, String entry, Item item) {}
+record Upload(Identity identity, String key, String entry, Item item, Arrival arrival, boolean replaced) {}

@@ -3,6 +3,7 @@ package quorumbook.repl.grading.report;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import quorumbook.repl.grading.rubric.Total;
 
 /**
  * What the pages need to know about a class besides its results.
@@ -11,7 +12,17 @@ import java.util.Set;
  * @param assigned the exercises that have a column and count for the totals
  * @param names by the learner's key; who has none is shown by their key
  */
-public record ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks) {
+public record ClassInfo(
+        List<String> order,
+        Set<String> assigned,
+        Map<String, String> names,
+        List<String> remarks,
+        List<Total> assignments) {
+
+    public ClassInfo(List<String> order, Set<String> assigned, Map<String, String> names, List<String> remarks) {
+        this(order, assigned, names, remarks, List.of());
+    }
+
     public ClassInfo {
         order = List.copyOf(order);
         assigned = Set.copyOf(assigned);

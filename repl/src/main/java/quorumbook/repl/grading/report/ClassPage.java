@@ -56,7 +56,7 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known) {
     }
 
     public String link(String learner) {
-        return ReportPages.LEARNERS + "/" + ReportPages.file(learner);
+        return ReportPages.LEARNERS + "/" + book.file(learner);
     }
 
     public String tooltip(AttemptResult result) {

@@ -19,12 +19,14 @@ import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.rubric.Total;
 
 /** Who handed in what, and how it stands: learners by name, exercises in the order of the course. */
 public final class Gradebook {
     private final Map<String, Map<String, Scored>> byLearner = new LinkedHashMap<>();
     private final List<Exercise> exercises;
     private final ClassInfo info;
+    private final Map<String, String> files;
 
     /** @param title the lesson's */
     public record Exercise(String id, String title) {
@@ -67,6 +69,7 @@ public final class Gradebook {
                         found.put(result.exercise(), new Exercise(result.exercise(), result.title()));
                     }
                 });
+        files = FileName.readable(byLearner.keySet(), info::name);
         exercises = found.values().stream()
                 .sorted(Comparator.comparing(Exercise::id, byOrder.thenComparing(Comparator.naturalOrder())))
                 .toList();
@@ -78,6 +81,15 @@ public final class Gradebook {
 
     public String name(String learner) {
         return info.name(learner);
+    }
+
+    /** The name of the learner's page. */
+    String file(String learner) {
+        return files.get(learner) + ".html";
+    }
+
+    public List<Total> assignments() {
+        return info.assignments();
     }
 
     public List<String> remarks() {
@@ -121,6 +133,10 @@ public final class Gradebook {
         return Score.sum(exercises.stream()
                 .flatMap(exercise -> scored(learner, exercise).stream())
                 .toList());
+    }
+
+    public Score score(String learner, Total assignment) {
+        return assignment.of(byLearner.getOrDefault(learner, Map.of()).values());
     }
 
     public Standing standing(String learner, Exercise exercise) {

@@ -80,13 +80,18 @@ public final class ReportPages {
                     out.resolve(INDEX), Document.render("report/index.jte", new ClassPage(book, known))));
         }
         for (String learner : book.learners()) {
-            String page = Document.render("report/learner.jte", new LearnerPage(book, learner, stored));
-            files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(file(learner)), page));
+            String page = Document.render(
+                    "report/learner.jte", new LearnerPage(book, learner, stored, Optional.of("../" + INDEX)));
+            files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(book.file(learner)), page));
         }
         return files;
     }
 
-    static String file(String learner) {
-        return FileName.of(learner) + ".html";
+    /** One learner's page with only these results, to be handed out. */
+    public static String handOut(List<Scored> results, ClassInfo info, Function<AttemptResult, Stored> stored) {
+        return Document.render(
+                "report/learner.jte",
+                new LearnerPage(
+                        new Gradebook(results, info), results.get(0).result().learner(), stored, Optional.empty()));
     }
 }

@@ -120,4 +120,9 @@ public record AttemptResult(
     public boolean has(Outcome outcome) {
         return checks.stream().anyMatch(check -> check.verdict() == outcome);
     }
+
+    public boolean nothingHandedIn() {
+        return blame == Blame.LEARNER
+                && trouble.filter(NOTHING_HANDED_IN::equals).isPresent();
+    }
 }

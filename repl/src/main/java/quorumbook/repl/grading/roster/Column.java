@@ -6,20 +6,33 @@ import java.util.stream.Stream;
 
 /** The columns of a roster that are understood, each with the headings that sites and people give it. */
 public enum Column {
-    NAME("name", "names", "fullname", "student", "studentname", "learner", "vollstandigername", "姓名"),
+    NAME("name", "names", "fullname", "student", "studentname", "learner", "vollstandigername", "姓名", "学生姓名", "名字"),
     FIRST_NAME("firstname", "givenname", "vorname"),
     LAST_NAME("lastname", "surname", "familyname", "nachname"),
     /** Canvas's user id, Moodle's participant, or a student number: the other columns tell which. */
     ID("id", "identifier"),
-    NUMBER("sisuserid", "idnumber", "studentid", "studentnumber", "sid", "idnummer", "matrikelnummer", "学号"),
+    NUMBER(
+            "sisuserid",
+            "idnumber",
+            "studentid",
+            "studentnumber",
+            "sid",
+            "idnummer",
+            "matrikelnummer",
+            "学号",
+            "学生学号",
+            "学工号",
+            "学籍号",
+            "studentno"),
     LOGIN("sisloginid", "username", "login", "loginid", "anmeldename", "用户名"),
-    EMAIL("email", "emailaddress", "emailadresse", "邮箱"),
+    EMAIL("email", "emailaddress", "emailadresse", "邮箱", "电子邮箱", "电子邮件"),
     SECTION("section"),
     ROLE("role"),
     /** Added by a teacher, to say whose a submission is. */
     KEYS("quorumbook"),
     GRADE("grade", "bewertung"),
     MAXIMUM_GRADE("maximumgrade", "bestwertung"),
+    SUBMISSION_MODIFIED("lastmodifiedsubmission", "zuletztgeandertabgabe"),
     GRADE_MODIFIED("lastmodifiedgrade", "zuletztgeandertbewertung");
 
     @SuppressWarnings("ImmutableEnumChecker") // made with Set.of
@@ -29,11 +42,11 @@ public enum Column {
         this.headings = Set.of(headings);
     }
 
-    /** Letter case, accents, spaces and punctuation do not matter. */
+    /** Letter case, accents, spaces and punctuation do not matter. Of a heading such as 学号/工号, one part is enough. */
     static Optional<Column> headed(String heading) {
-        String letters = Spelling.letters(heading);
-        return Stream.of(values())
-                .filter(column -> column.headings.contains(letters))
+        return Stream.concat(Stream.of(heading), Stream.of(heading.split("[/／]", -1)))
+                .map(Spelling::letters)
+                .flatMap(letters -> Stream.of(values()).filter(column -> column.headings.contains(letters)))
                 .findFirst();
     }
 

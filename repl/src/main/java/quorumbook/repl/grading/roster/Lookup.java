@@ -11,6 +11,9 @@ import quorumbook.repl.grading.intake.Identity;
 
 /** Finds the students whom one submission could belong to. */
 final class Lookup {
+    /** A shorter number in a file's name may be that of the assignment. */
+    private static final int SHORTEST_ID = 4;
+
     private final Map<Field, Map<String, List<Student>>> index = new EnumMap<>(Field.class);
 
     private enum Field {
@@ -61,15 +64,57 @@ final class Lookup {
     /** The teacher's word comes first, then ids, then the name. */
     Candidates candidates(String key, Identity identity) {
         List<Student> assigned = byId(Field.KEY, key);
-        List<Student> identified = assigned.isEmpty() ? identified(identity) : assigned;
-        if (!identified.isEmpty()) {
-            return new Candidates(identified, Basis.ID);
+        if (!assigned.isEmpty()) {
+            return new Candidates(assigned, Basis.ID);
         }
-        return new Candidates(
-                find(Field.NAME, Spelling.letters(identity.name())).stream()
-                        .filter(student -> !hasAnotherId(student, identity))
-                        .toList(),
-                Basis.NAME);
+        // In a classroom anybody can type anybody's id, so it proves no more than a name.
+        Basis byId = identity.site() == Identity.Site.CLASSROOM ? Basis.NAME : Basis.ID;
+        List<Student> identified = identified(identity);
+        if (!identified.isEmpty()) {
+            return new Candidates(identified, byId);
+        }
+        List<Student> named = find(Field.NAME, Spelling.letters(identity.name())).stream()
+                .filter(student -> !hasAnotherId(student, identity))
+                .toList();
+        return named.isEmpty() && !identity.site().isCourseSite()
+                ? new Candidates(byIdAndName(identity.name()), byId)
+                : new Candidates(named, Basis.NAME);
+    }
+
+    /** For a text such as {@code Berg_Mia_20230420_hw2}: one student if id and name agree, several if they disagree, none if one is missing. */
+    private List<Student> byIdAndName(String text) {
+        List<String> parts = Spelling.parts(text);
+        List<List<Student>> names = mentions(parts, run -> find(Field.NAME, run));
+        List<Student> named = names.stream().flatMap(List::stream).toList();
+        List<Student> numbered = mentions(
+                        parts,
+                        run -> byId(Field.NUMBER, run).stream()
+                                .filter(student -> run.length() >= SHORTEST_ID || named.equals(List.of(student)))
+                                .toList())
+                .stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        if (numbered.isEmpty() || named.isEmpty()) {
+            return numbered.stream().filter(student -> student.name().isEmpty()).toList();
+        }
+        return names.stream().allMatch(namesakes -> namesakes.containsAll(numbered)) ? numbered : both(numbered, named);
+    }
+
+    /** What each run of parts stands for. The longest run wins, so 张三丰 does not mention 张三. */
+    private static List<List<Student>> mentions(List<String> parts, Function<String, List<Student>> find) {
+        List<List<Student>> mentions = new ArrayList<>();
+        int covered = 0;
+        for (int from = 0; from < parts.size(); from++) {
+            for (int to = parts.size(); from >= covered && to > from; to--) {
+                List<Student> found = find.apply(String.join("", parts.subList(from, to)));
+                if (!found.isEmpty()) {
+                    mentions.add(found);
+                    covered = to;
+                }
+            }
+        }
+        return mentions;
     }
 
     private List<Student> identified(Identity identity) {
@@ -78,7 +123,7 @@ final class Lookup {
             case MOODLE -> byId(Field.PARTICIPANT, identity.id());
             case BLACKBOARD -> byId(Field.ACCOUNT, identity.login());
             case GRADESCOPE -> both(byId(Field.ACCOUNT, identity.login()), byId(Field.NUMBER, identity.id()));
-            case NONE -> both(byId(Field.ACCOUNT, identity.name()), byId(Field.NUMBER, identity.name()));
+            case NONE, CLASSROOM -> both(byId(Field.ACCOUNT, identity.name()), byId(Field.NUMBER, identity.name()));
         };
     }
 
@@ -90,7 +135,7 @@ final class Lookup {
             case GRADESCOPE ->
                 !identity.id().isEmpty() && !student.number().isEmpty()
                         || !identity.login().isEmpty() && !student.email().isEmpty();
-            case MOODLE, NONE -> false;
+            case MOODLE, NONE, CLASSROOM -> false;
         };
     }
 

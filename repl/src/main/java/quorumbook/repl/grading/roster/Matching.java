@@ -9,10 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.intake.Identity;
-import quorumbook.repl.grading.intake.Intake;
-import quorumbook.repl.grading.intake.Learners;
 
 /**
  * Which submission belongs to which student. A pure function of its arguments that does not depend on their order.
@@ -29,10 +28,6 @@ public record Matching(Roster roster, Map<String, Student> matched, Map<String, 
     public Matching {
         matched = Collections.unmodifiableMap(new TreeMap<>(matched));
         unmatched = Collections.unmodifiableMap(new TreeMap<>(unmatched));
-    }
-
-    public static Matching of(Roster roster, List<Intake> intakes) {
-        return of(roster, Learners.NONE.with(intakes).learners());
     }
 
     /** @param learners by their keys */
@@ -84,10 +79,13 @@ public record Matching(Roster roster, Map<String, Student> matched, Map<String, 
     /** What a teacher has to know: each submission that is not matched, and who has none. */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
-        unmatched.forEach((key, students) -> remarks.add(PREFIX + key + " " + whyUnmatched(students) + "."));
+        unmatched.forEach((key, students) ->
+                remarks.add(PREFIX + key + " " + whyUnmatched(students) + "." + wholeCell(students)));
         if (!unmatched.isEmpty()) {
-            remarks.add(PREFIX + "To match a submission, add a column 'Quorumbook' to the roster, and write "
-                    + unmatched.keySet().iterator().next() + ", for example, into the student's row.");
+            remarks.add(
+                    PREFIX + "To match a submission, add a column 'Quorumbook' to the roster, and write "
+                            + unmatched.keySet().iterator().next()
+                            + ", for example, into the student's row. List all of a student's submissions there, with spaces between them.");
         }
         List<Student> absent = absent();
         if (!absent.isEmpty()) {
@@ -97,6 +95,21 @@ public record Matching(Roster roster, Map<String, Student> matched, Map<String, 
                     + roster.students().size() + " students: " + names + more + ".");
         }
         return remarks;
+    }
+
+    private String wholeCell(List<Student> students) {
+        if (students.size() != 1) {
+            return "";
+        }
+        Set<String> keys = new TreeSet<>(students.get(0).keys());
+        matched.keySet().stream()
+                .filter(key -> students.contains(matched.get(key)))
+                .forEach(keys::add);
+        unmatched.keySet().stream()
+                .filter(key -> students.equals(unmatched.get(key)))
+                .forEach(keys::add);
+        return " If all are theirs, merge them in the classroom, or write '%s' into their cell of the column 'Quorumbook'."
+                .formatted(String.join(" ", keys));
     }
 
     private static String whyUnmatched(List<Student> students) {

@@ -32,7 +32,7 @@ final class RosterFile {
     private RosterFile() {}
 
     static Roster read(Path file) {
-        Table table = Table.of(text(file).replaceFirst("^\uFEFF", ""));
+        Table table = table(file);
         Map<Column, String> headings = new EnumMap<>(Column.class);
         table.columns()
                 .forEach((column, index) -> headings.put(column, table.header().get(index)));
@@ -64,15 +64,15 @@ final class RosterFile {
                         .anyMatch(index -> row.cell(index).contains("\n"));
     }
 
-    private static String text(Path file) {
+    private static Table table(Path file) {
         if (!Files.isRegularFile(file)) {
             throw refused(file.toString(), "there is no such file.");
         }
         try (InputStream in = Files.newInputStream(file)) {
             if (SPREADSHEETS.contains(HexFormat.of().formatHex(in.readNBytes(4)))) {
-                throw refused(file.toString(), "it is a spreadsheet file or an archive. Save it as CSV.");
+                return Table.best(XlsxRows.read(file, LARGEST));
             }
-            return SavedText.read(file, LARGEST);
+            return Table.of(SavedText.read(file, LARGEST).replaceFirst("^\uFEFF", ""));
         } catch (IOException e) {
             throw refused(file.toString(), e.getMessage() + ".");
         }
@@ -121,7 +121,7 @@ final class RosterFile {
             if (cell.contains("@")) {
                 cells.put(Column.EMAIL, cell);
             } else if (NUMBER.matcher(cell).matches()) {
-                cells.put(Column.NUMBER, cell);
+                cells.merge(Column.NUMBER, cell, (one, other) -> one.length() > other.length() ? one : other);
             } else if (!cell.isEmpty()) {
                 name.add(cell);
             }
@@ -131,7 +131,8 @@ final class RosterFile {
     }
 
     private static String clean(String cell) {
-        return CONTROL.matcher(cell).replaceAll(" ").strip();
+        // A program that took the ids for numbers writes 2021001.0.
+        return CONTROL.matcher(cell).replaceAll(" ").strip().replaceFirst("^(\\d+)[.,]0$", "$1");
     }
 
     /** Canvas has rows for the points possible and the posting policy below its header. */

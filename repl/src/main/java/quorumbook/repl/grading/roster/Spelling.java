@@ -17,6 +17,9 @@ final class Spelling {
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}\\p{M}]+");
     private static final Pattern LEADING_ZEROS = Pattern.compile("^0+(?=\\d+$)");
 
+    private static final Pattern WITHIN_A_WORD =
+            Pattern.compile("(?<=\\p{IsHan})|(?=\\p{IsHan})|(?<=\\d)(?=\\D)|(?<=\\D)(?=\\d)");
+
     private Spelling() {}
 
     /** {@code Zoé O'Neil} gives {@code zoeoneil}. */
@@ -39,6 +42,11 @@ final class Spelling {
     static String id(String id) {
         String lower = Normalizer.normalize(id.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
         return LEADING_ZEROS.matcher(lower).replaceFirst("");
+    }
+
+    /** The words, numbers and single Chinese characters of a text, in which they may follow each other without a space. */
+    static List<String> parts(String text) {
+        return words(text).stream().flatMap(WITHIN_A_WORD::splitAsStream).toList();
     }
 
     private static List<String> words(String text) {

@@ -1,7 +1,6 @@
 package quorumbook.repl.grading.roster;
 
 import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,26 +14,57 @@ import java.util.stream.Stream;
  * @param columns the position of each understood column; empty if there is no header
  * @param rows below the header, without empty ones
  */
-record Table(List<String> header, Map<Column, Integer> columns, List<Row> rows) {
+public record Table(List<String> header, Map<Column, Integer> columns, List<Row> rows) {
     /** The comma is last: in a list with one column it is part of a name. */
     private static final List<Character> SEPARATORS = List.of('\t', ';', ',');
 
     private static final int MOST_TITLE_ROWS = 20;
 
-    record Row(long line, List<String> cells) {
-        String cell(int index) {
+    public record Row(long line, List<String> cells) {
+        public Row {
+            cells = cells.stream()
+                    .map(cell -> cell.replace('\u00a0', ' ').strip())
+                    .toList();
+        }
+
+        boolean hasText() {
+            return cells.stream().anyMatch(cell -> !cell.isEmpty());
+        }
+
+        private boolean hasDigit() {
+            return cells.stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
+        }
+
+        public String cell(int index) {
             return index < cells.size() ? cells.get(index) : "";
         }
     }
 
     /** The header is the row, and the separator the one, with which most columns are understood. */
-    static Table of(String text) {
-        List<List<Row>> parsed =
-                SEPARATORS.stream().map(separator -> rows(text, separator)).toList();
+    public static Table of(String text) {
+        return best(SEPARATORS.stream().map(separator -> rows(text, separator)).toList());
+    }
+
+    /** @param parsed the ways to read one file: by separator, or by sheet */
+    static Table best(List<List<Row>> parsed) {
         return parsed.stream()
                 .flatMap(Table::candidates)
                 .reduce((best, next) -> next.columns.size() > best.columns.size() ? next : best)
-                .orElseGet(() -> new Table(List.of(), Map.of(), mostCells(parsed)));
+                .orElseGet(() -> new Table(List.of(), Map.of(), withoutHeadings(mostCells(parsed))));
+    }
+
+    /** A first row that is as full as the others, and the only one without a number, has headings that are not understood. */
+    private static List<Row> withoutHeadings(List<Row> rows) {
+        boolean headed = rows.size() > 2
+                && rows.get(0).cells().size() > 1
+                && !rows.get(0).hasDigit()
+                && !rows.get(0).cells().contains("")
+                && rows.get(0).cells().stream().noneMatch(cell -> cell.contains("@"))
+                && rows.stream()
+                        .skip(1)
+                        .allMatch(row -> row.hasDigit()
+                                && row.cells().size() <= rows.get(0).cells().size());
+        return headed ? rows.subList(1, rows.size()) : rows;
     }
 
     private static List<Row> mostCells(List<List<Row>> parsed) {
@@ -71,16 +101,8 @@ record Table(List<String> header, Map<Column, Integer> columns, List<Row> rows) 
                 .allowExtraCharsAfterClosingQuote(true)
                 .ofCsvRecord(text)
                 .stream()
-                .map(Table::row)
-                .filter(row -> row.cells().stream().anyMatch(cell -> !cell.isEmpty()))
+                .map(record -> new Row(record.getStartingLineNumber(), record.getFields()))
+                .filter(Row::hasText)
                 .toList();
-    }
-
-    private static Row row(CsvRecord record) {
-        return new Row(
-                record.getStartingLineNumber(),
-                record.getFields().stream()
-                        .map(cell -> cell.replace('\u00a0', ' ').strip())
-                        .toList());
     }
 }

@@ -74,7 +74,7 @@ final class Formula {
     }
 
     /** The amount in parts like those given, each in hundredths, and together exactly the amount. */
-    private static List<BigDecimal> divided(BigDecimal amount, List<BigDecimal> parts) {
+    static List<BigDecimal> divided(BigDecimal amount, List<BigDecimal> parts) {
         BigDecimal whole = sum(parts);
         List<BigDecimal> divided = new ArrayList<>();
         BigDecimal seen = BigDecimal.ZERO;

@@ -1,30 +1,59 @@
 package quorumbook.repl.grading.rubric;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.NotTextException;
 
 /** A value in a YAML file that knows on which line it stands, to say so when it is refused. */
-record Place(String file, int line, Node node) {
-    static Place root(String file, Node node) {
-        return new Place(file, lineOf(node), node);
+public record Place(String file, int line, Node node) {
+    /** The top of a file. */
+    public static Place read(Path file, String ifEmpty) throws IOException {
+        String name = file.toString();
+        try {
+            LoadSettings settings =
+                    LoadSettings.builder().setLabel(name).setUseMarks(true).build();
+            // A file that was copied from a web page has no-break spaces, and no id or number contains one.
+            String text = DecodedText.read(file).text().replaceAll("\\p{Zs}", " ");
+            Optional<Node> root = new Compose(settings).composeString(text);
+            if (root.isEmpty()) {
+                throw new RubricException(name + ":1: " + ifEmpty);
+            }
+            return new Place(name, lineOf(root.get()), root.get());
+        } catch (NotTextException e) {
+            throw new RubricException(e.about(name));
+        } catch (MarkedYamlEngineException e) {
+            int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            throw new RubricException(name + ":" + line + ": this is not YAML: " + e.getProblem());
+        } catch (YamlEngineException e) {
+            throw new RubricException(name + ":1: this is not YAML: " + e.getMessage());
+        }
     }
 
     private static int lineOf(Node node) {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 
-    boolean isScalar() {
+    public boolean isScalar() {
         return node instanceof ScalarNode;
     }
 
     /** The entries, which may have these keys and no others. */
-    Map<String, Place> keys(String... allowed) {
+    public Map<String, Place> keys(String... allowed) {
         Map<String, Place> entries = entries();
         entries.forEach((key, place) -> {
             if (!List.of(allowed).contains(key)) {
@@ -35,7 +64,7 @@ record Place(String file, int line, Node node) {
     }
 
     /** The entries in the file's order; a key that is there twice is refused. */
-    Map<String, Place> entries() {
+    public Map<String, Place> entries() {
         if (!(node instanceof MappingNode mapping)) {
             throw refused("here should be lines of the form 'name: value'");
         }
@@ -74,7 +103,36 @@ record Place(String file, int line, Node node) {
         return text.equals("true");
     }
 
-    RubricException refused(String why) {
-        return new RubricException(file + ":" + line + ": " + why);
+    public RubricException refused(String why) {
+        return new RubricException(where() + ": " + why);
+    }
+
+    public String where() {
+        return file + ":" + line;
+    }
+
+    public Place required(String key) {
+        return Optional.ofNullable(entries().get(key))
+                .orElseThrow(() -> refused("'" + key + ":' is missing here; add it"));
+    }
+
+    /** The items of a list that is not empty. A single value counts as a list of one. */
+    public List<Place> items() {
+        if (!(node instanceof SequenceNode list)) {
+            return List.of(this);
+        }
+        if (list.getValue().isEmpty()) {
+            throw refused("this list is empty; add an item");
+        }
+        return list.getValue().stream()
+                .map(item -> new Place(file, lineOf(item), item))
+                .toList();
+    }
+
+    public String text() {
+        if (!(node instanceof ScalarNode scalar)) {
+            throw refused("here should be a single value");
+        }
+        return scalar.getValue().strip();
     }
 }

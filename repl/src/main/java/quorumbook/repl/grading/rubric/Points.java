@@ -1,6 +1,9 @@
 package quorumbook.repl.grading.rubric;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +25,9 @@ public record Points(
         List<CheckPoints> checks,
         BigDecimal rest,
         Optional<String> capped) {
+    /** The id of the entry in {@link #checks} that holds the points of an override. */
+    public static final String OVERRIDE = "set-by-the-teacher";
+
     public Points {
         checks = List.copyOf(checks);
     }
@@ -29,5 +35,27 @@ public record Points(
     /** Whether these points are not the last word, since something could not be judged. */
     public boolean areOpen() {
         return open.signum() > 0;
+    }
+
+    /** Each check loses in proportion. */
+    public Points reducedBy(int percent) {
+        BigDecimal share = BigDecimal.valueOf(100L - percent, 2);
+        BigDecimal left = earned.multiply(share).setScale(2, RoundingMode.HALF_UP);
+        Iterator<BigDecimal> parts = Formula.divided(
+                        left, checks.stream().map(CheckPoints::earned).toList())
+                .iterator();
+        List<CheckPoints> reduced = new ArrayList<>();
+        checks.forEach(
+                each -> reduced.add(new CheckPoints(each.id(), parts.next(), each.max(), each.safety(), each.open())));
+        return new Points(left, max, open.multiply(share).setScale(2, RoundingMode.HALF_UP), reduced, rest, capped);
+    }
+
+    /** The checks are then worth nothing, and one more entry after them has all points. */
+    public Points setTo(BigDecimal points) {
+        BigDecimal zero = BigDecimal.ZERO.setScale(2);
+        List<CheckPoints> entries = new ArrayList<>();
+        checks.forEach(each -> entries.add(new CheckPoints(each.id(), zero, zero, each.safety(), false)));
+        entries.add(new CheckPoints(OVERRIDE, points.setScale(2), max, false, false));
+        return new Points(points.setScale(2), max, zero, entries, zero, Optional.empty());
     }
 }

@@ -71,7 +71,11 @@ public final class Rubric {
 
     /** The result with what it is worth. */
     public Scored scored(AttemptResult result) {
-        return new Scored(result, score(result));
+        return new Scored(result, score(result), Adjustment.NONE);
+    }
+
+    public BigDecimal max(String exercise) {
+        return worth(exercise).points();
     }
 
     Worth worth(String exercise) {

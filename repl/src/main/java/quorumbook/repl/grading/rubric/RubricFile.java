@@ -5,16 +5,8 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.Node;
-import quorumbook.lessons.text.DecodedText;
-import quorumbook.lessons.text.NotTextException;
 
 /**
  * A rubric's file:
@@ -40,25 +32,8 @@ final class RubricFile {
     }
 
     static Rubric read(Path file, Map<String, Declared> known) throws IOException {
-        String name = file.toString();
-        try {
-            LoadSettings settings =
-                    LoadSettings.builder().setLabel(name).setUseMarks(true).build();
-            // A rubric that was copied from a web page has no-break spaces, and no id or number contains one.
-            String text = DecodedText.read(file).text().replaceAll("\\p{Zs}", " ");
-            Optional<Node> root = new Compose(settings).composeString(text);
-            if (root.isEmpty()) {
-                throw new RubricException(name + ":1: the rubric is empty; it begins with points: or exercises:");
-            }
-            return new RubricFile(known).rubric(Place.root(name, root.get()));
-        } catch (NotTextException e) {
-            throw new RubricException(e.about(name));
-        } catch (MarkedYamlEngineException e) {
-            int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            throw new RubricException(name + ":" + line + ": this is not YAML: " + e.getProblem());
-        } catch (YamlEngineException e) {
-            throw new RubricException(name + ":1: this is not YAML: " + e.getMessage());
-        }
+        return new RubricFile(known)
+                .rubric(Place.read(file, "the rubric is empty; it begins with points: or exercises:"));
     }
 
     private Rubric rubric(Place root) {

@@ -1,16 +1,38 @@
 package quorumbook.repl.grading.rubric;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 
 /** A result and what it is worth: what every format is given. */
-public record Scored(AttemptResult result, Points points) {
+public record Scored(AttemptResult result, Points points, Adjustment adjustment) {
+
+    public Scored with(Adjustment next) {
+        return new Scored(result, points, next);
+    }
+
+    public boolean is(Adjustment.Flag flag) {
+        return adjustment.flags().contains(flag);
+    }
+
+    /** The adjustments of these results, each after its exercise. */
+    public static String notes(List<Scored> results) {
+        return results.stream()
+                .filter(each -> !each.adjustment.text().isEmpty())
+                .map(each -> each.result.exercise() + ": " + each.adjustment.text())
+                .collect(Collectors.joining("\n"));
+    }
+
     /**
      * Whether the points are not the last word: something could not be judged, or all that was judged passed and the learner
      * is to blame for the rest.
      */
     public boolean isForAPerson() {
+        if (is(Adjustment.Flag.OVERRIDDEN)) {
+            return false;
+        }
         return points.areOpen()
                 || result.verdict() == Outcome.UNKNOWN
                 || result.verdict() == Outcome.SKIPPED && points.earned().signum() > 0;

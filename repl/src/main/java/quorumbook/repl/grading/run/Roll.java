@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import quorumbook.labs.Lab;
+import java.util.stream.Stream;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.course.Book;
@@ -39,15 +39,24 @@ public record Roll(List<Paper> papers, List<AttemptResult> unjudged) {
                 Optional<Handed> handed =
                         Optional.ofNullable(learner.exercises().get(exercise.toString()));
                 if (handed.isPresent() && handed.get() instanceof Handed.Text text) {
-                    Lab lab = book.lab(exercise).orElseThrow();
-                    long drawn = Submission.draw(lab, text.text()).orElse(own);
-                    papers.add(new Paper(learner.learner(), exercise, text.text(), text.sha256(), drawn));
+                    papers.add(paper(learner, exercise, text, seed, book));
                 } else {
                     unjudged.add(results.unjudged(learner.learner(), exercise, own, handed));
                 }
             }
         }
         return new Roll(papers, unjudged);
+    }
+
+    /** @param seed of the whole run */
+    public static Paper paper(Intake learner, LessonId exercise, Handed.Text text, long seed, Book book) {
+        long drawn = Submission.draw(book.lab(exercise).orElseThrow(), text.text())
+                .orElse(Paper.seed(seed, learner.learner(), exercise.toString()));
+        return new Paper(learner.learner(), exercise, text.text(), text.sha256(), drawn);
+    }
+
+    public Roll and(List<Paper> more) {
+        return new Roll(Stream.concat(papers.stream(), more.stream()).distinct().toList(), unjudged);
     }
 
     /**

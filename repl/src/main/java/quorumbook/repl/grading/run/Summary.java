@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -18,7 +19,8 @@ public final class Summary {
 
     private Summary() {}
 
-    public static Page page(List<AttemptResult> results) {
+    public static Page page(List<Scored> scored) {
+        List<AttemptResult> results = scored.stream().map(Scored::result).toList();
         Map<String, List<AttemptResult>> exercises = results.stream()
                 .collect(Collectors.groupingBy(AttemptResult::exercise, TreeMap::new, Collectors.toList()));
         List<List<Span>> rows = new ArrayList<>();
@@ -27,7 +29,9 @@ public final class Summary {
             rows.add(row("all", results));
         }
         Page.Writing page = Page.writing().table(HEADER, rows);
-        List<AttemptResult> unknown = results.stream()
+        List<AttemptResult> unknown = scored.stream()
+                .filter(Scored::isForAPerson)
+                .map(Scored::result)
                 .filter(result -> result.verdict() == Outcome.UNKNOWN)
                 .sorted(Comparator.comparing(AttemptResult::learner).thenComparing(AttemptResult::exercise))
                 .toList();

@@ -129,6 +129,20 @@ public final class Store implements AutoCloseable {
                         .map(this::result);
     }
 
+    /** The newest result for the text with that SHA-256. */
+    public synchronized Optional<AttemptResult> judged(String learner, String exercise, String submitted) {
+        return kept.stream()
+                .filter(each -> each.line().isOfText(learner, exercise)
+                        && each.line().submitted().equals(submitted))
+                .max(Kept.BY_TIME)
+                .map(this::result);
+    }
+
+    /** Of each learner and exercise, the result that a run came to last. */
+    public synchronized List<AttemptResult> latest() {
+        return results(last());
+    }
+
     /** Whether the receipt of the last text of this learner that was judged for that exercise was changed since. */
     public synchronized boolean isInDoubt(String learner, String exercise) {
         return !inDoubt.isEmpty()

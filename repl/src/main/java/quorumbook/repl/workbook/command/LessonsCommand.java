@@ -49,6 +49,7 @@ final class LessonsCommand implements CommandHandler<Workbook> {
             }
         }
         return Reply.done(Page.writing()
+                .page(DueDates.page(workbook))
                 .table(List.of(), rows)
                 .line(Span.faint(Message.of(
                         "You are in {0}. /goto NAME opens a lesson.",

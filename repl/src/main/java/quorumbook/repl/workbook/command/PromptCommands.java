@@ -58,6 +58,9 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.SUBMIT, new SubmitCommand());
         handlers.put(Command.JOIN, new JoinCommand());
         handlers.put(Command.ASK, new AskCommand());
+        handlers.put(
+                Command.FEEDBACK,
+                (any, words) -> JoinCommand.reply(workbook.classroom().feedback()));
         handlers.put(Command.LEAVE, new LeaveCommand());
         handlers.put(Command.LANGUAGE, new LanguageCommand());
         handlers.put(Command.HISTORY, new OnSession(new HistoryCommand()));

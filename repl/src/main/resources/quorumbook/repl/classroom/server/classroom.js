@@ -5,6 +5,9 @@ const exercise = document.getElementById('exercise');
 const message = document.getElementById('message');
 const statusLine = document.getElementById('status');
 const projector = new URLSearchParams(location.search).has('projector');
+const dialog = document.querySelector('dialog');
+const dialogContent = document.getElementById('dialog-content');
+const dialogStatus = document.getElementById('dialog-status');
 let events;
 
 // Updates change only the nodes that differ, so focus, selection, scroll positions and open details stay.
@@ -92,14 +95,16 @@ function connect() {
   events.addEventListener('error', () => (document.getElementById('offline').hidden = false));
 }
 
+// Returns the response, or null after it has shown why the request failed.
 async function request(method, path, body) {
+  const status = dialog.open ? dialogStatus : statusLine;
   try {
     const response = await fetch(path, { method, body });
-    statusLine.textContent = response.ok ? '' : await response.text();
-    return response.ok;
+    status.textContent = response.ok ? '' : await response.text();
+    return response.ok ? response : null;
   } catch {
-    statusLine.textContent = 'That was not done: quorumbook classroom does not answer.';
-    return false;
+    status.textContent = 'That was not done: quorumbook classroom does not answer.';
+    return null;
   }
 }
 
@@ -116,6 +121,52 @@ document.getElementById('announce').addEventListener('submit', async event => {
   sending = false;
 });
 message.addEventListener('input', () => (statusLine.textContent = ''));
+
+function openDialog() {
+  dialogStatus.textContent = '';
+  if (!dialog.open) dialog.showModal();
+  dialogContent.querySelector('select, input, button').focus();
+}
+
+async function editLearner(id) {
+  const response = await request('GET', 'learners/' + id);
+  if (!response) return;
+  dialogContent.innerHTML = await response.text();
+  openDialog();
+}
+
+function answerHand(button) {
+  dialogContent.replaceChildren(document.getElementById('answer-form').content.cloneNode(true));
+  dialogContent.querySelector('h2').textContent = button.getAttribute('aria-label');
+  dialogContent.querySelector('.question').textContent = button.nextElementSibling.textContent;
+  dialogContent.querySelector('form').action = 'hands/' + button.dataset.answer;
+  openDialog();
+}
+
+dialogContent.addEventListener('submit', async event => {
+  event.preventDefault();
+  if (sending) return;
+  sending = true;
+  const form = event.target;
+  const body = form.elements.body?.value;
+  const done = await request('POST', form.action, body);
+  sending = false;
+  if (done && form.id === 'answer') {
+    dialog.close();
+    statusLine.textContent = 'Sent.';
+  } else if (done) {
+    await editLearner(form.id === 'merge' ? body : (document.getElementById('chosen')?.value ?? 0));
+    dialogStatus.textContent = 'Saved.';
+  }
+});
+dialogContent.addEventListener('change', event => {
+  if (event.target.id === 'chosen') editLearner(event.target.value);
+});
+document.addEventListener('click', event => {
+  const target = event.target.closest('[data-learner], [data-answer]');
+  if (target?.dataset.answer) answerHand(target);
+  else if (target && !projector) editLearner(target.dataset.learner);
+});
 
 dashboard.addEventListener('click', event => {
   const target = event.target.closest('[data-lower], [data-exercise]');

@@ -7,6 +7,7 @@ import static quorumbook.repl.classroom.Fixtures.TREE;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,8 @@ class ProgressTrackerTest {
     private static final Welcome WELCOME = new Welcome(
             "Ana",
             List.of(TREE),
-            Set.copyOf(Fixtures.COURSE.exercise(TREE).orElseThrow().mistakes().keySet()));
+            Set.copyOf(Fixtures.COURSE.exercise(TREE).orElseThrow().mistakes().keySet()),
+            Optional.empty());
 
     private final ProgressTracker tracker = new ProgressTracker();
 

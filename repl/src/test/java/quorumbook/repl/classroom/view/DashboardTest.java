@@ -32,6 +32,7 @@ import quorumbook.repl.classroom.protocol.JoinRequest;
 import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.net.http.Secrets;
 
 class DashboardTest {
@@ -72,7 +73,7 @@ class DashboardTest {
 
     private Dashboard board(ViewOptions options) {
         Inbox sent = new Inbox(List.of(new Inbox.Message(1, clock.instant(), "Zora, come here")));
-        return Dashboard.of(COURSE, room.snapshot(), sent, options, clock.instant());
+        return Dashboard.of(COURSE, room.snapshot(), sent, options, clock.instant(), Term.NONE, Enrolment.NONE);
     }
 
     @Test

@@ -68,7 +68,7 @@ class GoldenFilesTest {
     @MethodSource("everyFormatOfEveryCase")
     void holdsNothingThatATerminalOrAPageWouldObey(String format, Case each) throws IOException {
         Written.by(format, folder, each.scored()).files().forEach((name, text) -> {
-            assertThat(name).matches("[A-Za-z0-9._@+/-]+");
+            assertThat(name).matches("[A-Za-z0-9._@+/-]+|learners/[\\p{L}\\p{N}-]+\\.html");
             assertThat(text)
                     .doesNotContainPattern("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f\\x{202e}\\x{2028}\\x{ffff}]");
             if (!format.equals("csv")) {

@@ -20,7 +20,7 @@ import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.Handmade;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
-import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 
@@ -207,14 +207,14 @@ class GradebookFormatsTest {
     private ClassGrades grades() {
         return ClassGrades.of(
                 results,
-                new Learners(learners),
-                roster.map(each -> Matching.of(each, learners)),
-                Rubric.plain(Map.of()));
+                People.of(new Learners(learners, Map.of()), learners.keySet(), roster),
+                Scoring.of(Rubric.plain(Map.of())));
     }
 
     private GradebookFormat.Written write(GradebookFormat format, String... exercises) throws IOException {
         assertThat(format.refusal(roster, learners.values())).isEmpty();
-        return format.write(folder, grades(), new GradebookFormat.Exercises(List.of(exercises), List.of(exercises)));
+        return format.write(
+                folder, grades(), new GradebookFormat.Exercises(List.of(exercises), List.of(exercises), List.of()));
     }
 
     private static AttemptResult passed(String learner, String exercise) {

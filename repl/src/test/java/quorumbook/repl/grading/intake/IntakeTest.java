@@ -298,7 +298,8 @@ class IntakeTest {
                 .isInstanceOfSatisfying(
                         Handed.Unopened.class,
                         why -> assertThat(why.why()).startsWith("week2.zip: The zip cannot be read"));
-        assertThat(intake.remarks()).contains("week3.rar: Only zip and tar.gz are opened. Unpack it, and grade again.");
+        assertThat(intake.remarks())
+                .contains("week3.rar: Only zip, 7z and tar.gz are opened. Unpack week3.rar, and grade again.");
     }
 
     @Test

@@ -68,7 +68,8 @@ class IntakesTest {
                 .extracting(Intake::learner)
                 .containsExactly("alice", "bob", "carol", "dave", "empty", "erin");
         assertThat(intakes.learners().get(3).exercises().values())
-                .containsOnly(new Handed.Unopened("Only zip and tar.gz are opened. Unpack it, and grade again."));
+                .containsOnly(
+                        new Handed.Unopened("Only zip, 7z and tar.gz are opened. Unpack dave.rar, and grade again."));
         assertThat(intakes.learners().get(3).remarks())
                 .contains("Only zip and tar.gz are opened. Unpack it, and grade again.");
         assertThat(intakes.remarks())

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
@@ -30,6 +31,7 @@ public final class Handmade {
     private String sandbox = "container";
     private String submitted = "5e3c0c9f21b7".repeat(5);
     private int missing;
+    private UUID attempt = new UUID(0, 1);
 
     public Handmade(String learner, String exercise) {
         this.learner = learner;
@@ -90,6 +92,11 @@ public final class Handmade {
         return this;
     }
 
+    public Handmade attempt(UUID id) {
+        attempt = id;
+        return this;
+    }
+
     Handmade limit(String words) {
         limits.add(words);
         return this;
@@ -120,7 +127,7 @@ public final class Handmade {
                 learner,
                 exercise,
                 title,
-                "00000000-0000-0000-0000-000000000001",
+                attempt.toString(),
                 4711,
                 submitted,
                 NOON.plus(Duration.ofMinutes(minutes)),

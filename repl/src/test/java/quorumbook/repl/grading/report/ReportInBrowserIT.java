@@ -112,7 +112,7 @@ class ReportInBrowserIT {
                         Duration.ofSeconds(20),
                         () -> browser.value("location.pathname + ' ' + (document.querySelector(':target') || {}).id")
                                 .asString()
-                                .matches(".*learners/[a-z0-9-]+\\.html (zookeeper|kafka)-.*")))
+                                .matches(".*learners/[\\p{L}\\p{M}\\p{N}%-]+\\.html (zookeeper|kafka)-.*")))
                 .isTrue();
     }
 

@@ -217,7 +217,7 @@ class ReportPagesTest {
 
         assertThat(files.get(1).toRealPath().getParent())
                 .isEqualTo(out.resolve("learners").toRealPath());
-        assertThat(files.get(1).getFileName().toString()).matches("[a-z0-9-]+\\.html");
+        assertThat(files.get(1).getFileName().toString()).matches("[\\p{L}\\p{M}\\p{N}-]+\\.html");
         for (Path file : files) {
             assertThat(Files.readString(file)).doesNotContainPattern("[\\x00-\\x08\\x0b-\\x1f\\x7f-\\x9f\u202e\u2066]");
             Document page = parsed(file);
@@ -227,7 +227,7 @@ class ReportPagesTest {
             assertThat(page.getElementsByTagName("style").getLength()).isEqualTo(1);
             assertThat(attributes(page, "a", "href"))
                     .allSatisfy(href -> assertThat(href)
-                            .matches("(\\.\\./index\\.html|learners/[a-z0-9-]+\\.html)?(#[A-Za-z0-9-]+)?"));
+                            .matches("(\\.\\./index\\.html|learners/[\\p{L}\\p{M}\\p{N}-]+\\.html)?(#[A-Za-z0-9-]+)?"));
             assertThat(names(page)).noneMatch(name -> name.startsWith("on"));
         }
     }

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +43,7 @@ class MatchingTest {
     void aStudentIsFoundByIdOrByName(Site site, String name, String id, String login) throws IOException {
         Intake intake = new Intake("key", new Identity(name, site, id, login), Map.of(), List.of());
 
-        Matching matching = Matching.of(roster(CLASS), List.of(intake));
+        Matching matching = Matching.of(roster(CLASS), Map.of(intake.learner(), intake.identity()));
 
         assertThat(matching.pairs()).containsExactly("key = Zoé O'Neil (line 2)");
         assertThat(matching.remarks())
@@ -92,6 +94,37 @@ class MatchingTest {
         assertThat(Matching.of(roster, Map.of("张伟", Identity.named("张伟"), "homework1", Identity.named("homework1")))
                         .pairs())
                 .containsExactly("homework1 = 张伟 (line 3)", "张伟 = 张伟 (line 3)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2021001-张三-实验1, 2",
+        "2021001张三实验1, 2",
+        "张三_2021004, 5",
+        "2021002张三丰, 3",
+        "Berg_Mia_20230420_hw2, 4",
+        "2021001-张三丰, ",
+        "2021001-赵六, ",
+        "2029999-Mia-Berg, ",
+        "2021001_张三_20230420_Mia_Berg, "
+    })
+    void aFileNameMatchesOnlyIfItsIdAndNameAgree(String file, @Nullable Long line) throws IOException {
+        Roster roster = roster("学号/工号,学生姓名\n2021001.0,张三\n2021002,张三丰\n20230420,Mia Berg\n2021004,张三\n");
+        assertThat(Matching.of(roster, Map.of(file, Identity.named(file)))
+                        .matched()
+                        .values())
+                .extracting(Student::line)
+                .isEqualTo(Stream.ofNullable(line).toList());
+    }
+
+    @Test
+    void theAdviceForASecondLaptopGivesTheWholeCell() throws IOException {
+        assertThat(Matching.of(
+                                roster("Name,Quorumbook\nAna,Ana-2\n"),
+                                Map.of("Ana", Identity.named("Ana"), "Ana-2", Identity.named("Ana-2")))
+                        .remarks()
+                        .get(0))
+                .contains("write 'Ana Ana-2' into");
     }
 
     private Roster roster(String text) throws IOException {

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +82,31 @@ class RosterTest {
         assertThat(students(header + "Müller, Jörg\n\nSid\n张伟\n张伟\n"))
                 .extracting(Student::name)
                 .containsExactly("Müller, Jörg", "Sid", "张伟", "张伟");
+    }
+
+    @Test
+    void anExcelFileIsRead() throws IOException {
+        Path file = folder.resolve("roster.xlsx");
+        try (OutputStream out = Files.newOutputStream(file);
+                Workbook workbook = new Workbook(out, "Test", null)) {
+            workbook.newWorksheet("About").value(0, 0, "Exported today");
+            Worksheet sheet = workbook.newWorksheet("Class");
+            sheet.value(1, 1, "学号");
+            sheet.value(1, 3, "姓名");
+            sheet.value(2, 1, 202100100010.0);
+            sheet.value(2, 3, "张三");
+        }
+        assertThat(Roster.read(file).students())
+                .singleElement()
+                .extracting(Student::number, Student::name)
+                .containsExactly("202100100010", "张三");
+    }
+
+    @Test
+    void unknownHeadingsAreNoStudent() throws IOException {
+        assertThat(read("Matricule,Nom,Groupe\n21001,Ana,G1\n21002,Ben,G2\n").students())
+                .extracting(Student::number)
+                .containsExactly("21001", "21002");
     }
 
     @Test

@@ -1,0 +1,21 @@
+package quorumbook.repl.classroom.protocol;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.history.Sentence;
+
+/** One learner's released grades. Sentences travel with their templates, so that a workbook can translate them. */
+public record Feedback(List<GradedAssignment> assignments) {
+
+    public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {}
+
+    /** @param comment the teacher's own words; may be empty */
+    public record GradedExercise(
+            String id, Grade grade, List<Sentence> notes, String comment, List<FailedCheck> failed) {}
+
+    /** @param earned empty while the points are open */
+    public record Grade(Optional<String> earned, String max) {}
+
+    public record FailedCheck(String id, Sentence claim, Sentence expected, Sentence actual) {}
+}

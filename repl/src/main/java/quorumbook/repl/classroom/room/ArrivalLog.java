@@ -1,0 +1,38 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.file.Sha256;
+
+/** When each version of one workbook's submissions arrived, by the teacher's clock, the oldest first. */
+record ArrivalLog(List<Received> versions) {
+
+    /** @param time empty for a file that was stored without one, by an earlier release or by the teacher */
+    record Received(String exercise, String sha256, Optional<Instant> time) {}
+
+    static ArrivalLog read(Path file) throws IOException {
+        return Files.exists(file) ? Json.readFile(file, ArrivalLog.class) : new ArrivalLog(List.of());
+    }
+
+    ArrivalLog with(String exercise, byte[] submission, Instant time) {
+        return with(new Received(exercise, Sha256.of(submission), Optional.of(time)));
+    }
+
+    /** The same, with that stored file if it is not listed yet. */
+    ArrivalLog listing(String exercise, byte[] stored) {
+        String sha256 = Sha256.of(stored);
+        return versions.stream().anyMatch(each -> each.exercise.equals(exercise) && each.sha256.equals(sha256))
+                ? this
+                : with(new Received(exercise, sha256, Optional.empty()));
+    }
+
+    private ArrivalLog with(Received next) {
+        return new ArrivalLog(Stream.concat(versions.stream(), Stream.of(next)).toList());
+    }
+}

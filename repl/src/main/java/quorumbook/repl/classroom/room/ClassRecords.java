@@ -1,0 +1,156 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.file.Sha256;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.intake.Revision;
+
+/** A class's folder as {@code grade} reads it. It takes no lock, because the class may be running, and replaces each file atomically. */
+public final class ClassRecords {
+    private final Path root;
+    private final List<ClassRow> rows;
+    private final Function<Path, Optional<String>> keys;
+
+    private record StoredVersion(String exercise, String sha256) {}
+
+    private ClassRecords(Path root, List<ClassRow> rows, Function<Path, Optional<String>> keys) {
+        this.root = root;
+        this.rows = rows;
+        this.keys = keys;
+    }
+
+    /** The class's folder, if this is its folder of submissions or one learner's folder in that. No upload can pass for one. */
+    public static Optional<Path> around(Path given) throws IOException {
+        return Stream.iterate(given.toRealPath(), Objects::nonNull, Path::getParent)
+                .limit(2)
+                .filter(path -> path.endsWith(ClassFolder.SUBMISSIONS))
+                .flatMap(path -> Stream.ofNullable(path.getParent()))
+                .filter(root -> Files.isDirectory(ClassFolder.learners(root)))
+                .findFirst();
+    }
+
+    /** @param keys gives the key that {@code grade} has for a folder of submissions, if it has one */
+    public static ClassRecords read(Path root, Function<Path, Optional<String>> keys, Consumer<String> warnings)
+            throws IOException {
+        List<Learner> workbooks = new ArrayList<>();
+        for (String name : ClassFolder.names(ClassFolder.learners(root))) {
+            try {
+                if (name.matches(ClassFolder.LEARNER_FILE)) {
+                    workbooks.add(Json.readFile(ClassFolder.learners(root).resolve(name), Learner.class));
+                }
+            } catch (IOException e) {
+                warnings.accept(e.getMessage() + ". That learner's work is graded as a plain folder, without times.");
+            }
+        }
+        return new ClassRecords(root, Register.read(ClassFolder.register(root)).rows(workbooks.stream()), keys);
+    }
+
+    public List<ClassRow> rows() {
+        return rows;
+    }
+
+    public List<String> keys(ClassRow row) {
+        return row.workbooks().stream().flatMap(each -> key(each).stream()).toList();
+    }
+
+    private Optional<String> key(Learner workbook) {
+        return keys.apply(submissions(workbook));
+    }
+
+    private Path submissions(Learner workbook) {
+        return root.resolve(ClassFolder.SUBMISSIONS).resolve(workbook.identity().folder());
+    }
+
+    public Learners learners() {
+        return ClassRow.learners(rows, this::keys);
+    }
+
+    public FeedbackFiles feedback() {
+        return new FeedbackFiles(root);
+    }
+
+    /** The same submissions without those of removed learners. Those of this class get their names, and their versions with times. */
+    public List<Intake> complete(List<Intake> intakes) throws IOException {
+        Map<String, Intake> byKey = new LinkedHashMap<>();
+        intakes.forEach(each -> byKey.put(each.learner(), each));
+        for (ClassRow row : rows) {
+            for (Learner workbook : row.workbooks()) {
+                Intake intake = byKey.get(key(workbook).orElse(""));
+                if (intake != null && row.removed()) {
+                    byKey.remove(intake.learner());
+                } else if (intake != null) {
+                    byKey.put(
+                            intake.learner(),
+                            intake.with(
+                                    row.identity(),
+                                    revisions(workbook, intake.exercises().keySet())));
+                }
+            }
+        }
+        return List.copyOf(byKey.values());
+    }
+
+    private List<Revision> revisions(Learner workbook, Set<String> exercises) throws IOException {
+        ArrivalLog log = ArrivalLog.read(ClassFolder.arrivals(root, workbook.identity()));
+        Map<StoredVersion, byte[]> files = files(workbook);
+        return log.versions().stream()
+                .filter(each -> exercises.contains(each.exercise()))
+                .flatMap(each -> Optional.ofNullable(files.get(new StoredVersion(each.exercise(), each.sha256())))
+                        .flatMap(file -> Revision.of(
+                                each.exercise(),
+                                file,
+                                each.time().map(Arrival::at).orElse(Arrival.UNKNOWN)))
+                        .stream())
+                .toList();
+    }
+
+    /** The SHA-256 of each text that the row's workbooks have handed in, as results state it. */
+    public Set<String> texts(ClassRow row) throws IOException {
+        Set<String> texts = new HashSet<>();
+        for (Learner workbook : row.workbooks()) {
+            files(workbook)
+                    .forEach((version, file) -> Revision.of(version.exercise(), file, Arrival.UNKNOWN)
+                            .ifPresent(each -> texts.add(each.text().sha256())));
+        }
+        return texts;
+    }
+
+    private Map<StoredVersion, byte[]> files(Learner workbook) throws IOException {
+        Map<StoredVersion, byte[]> files = new HashMap<>();
+        // In this order, a version that is being replaced is found in one of the two.
+        read(submissions(workbook), files);
+        read(root.resolve(ClassFolder.EARLIER).resolve(workbook.identity().folder()), files);
+        return files;
+    }
+
+    private static void read(Path folder, Map<StoredVersion, byte[]> files) throws IOException {
+        for (String track : ClassFolder.names(folder)) {
+            for (String name : ClassFolder.names(folder.resolve(track))) {
+                if (name.endsWith(".jsh") && !name.startsWith(".")) {
+                    byte[] file = StoredFile.bytes(folder.resolve(track).resolve(name));
+                    files.put(
+                            new StoredVersion(track + "/" + name.substring(0, name.indexOf('.')), Sha256.of(file)),
+                            file);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package quorumbook.repl.classroom.room;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Learners;
+
+/**
+ * One learner as the teacher sees them.
+ *
+ * @param workbooks several after a merge; the first gives the row its id and key
+ */
+public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
+    private static final Pattern NUMBER = Pattern.compile(" \\(\\d{1,3}\\)$");
+
+    public int id() {
+        return workbooks.get(0).identity().id();
+    }
+
+    public String key() {
+        return workbooks.get(0).identity().folder();
+    }
+
+    /** What is matched with the roster. The number in "Ana (2)" is left out, since that learner claims to be Ana too. */
+    public Identity identity() {
+        return new Identity(NUMBER.matcher(name).replaceFirst(""), Identity.Site.CLASSROOM, "", "");
+    }
+
+    public boolean isNumbered() {
+        return NUMBER.matcher(name).find();
+    }
+
+    List<String> tokenHashes() {
+        return workbooks.stream().map(each -> each.identity().tokenHash()).toList();
+    }
+
+    /** These rows as {@code grade} knows them, given the keys of each one's workbooks. */
+    static Learners learners(List<ClassRow> rows, Function<ClassRow, List<String>> keys) {
+        Map<String, Identity> identities = new HashMap<>();
+        Map<String, String> rowKeys = new HashMap<>();
+        for (ClassRow row : rows) {
+            List<String> own = keys.apply(row);
+            for (String key : own) {
+                identities.put(key, row.identity());
+                rowKeys.put(key, row.removed ? Learners.REMOVED : own.get(0));
+            }
+        }
+        return new Learners(identities, rowKeys);
+    }
+
+    /** The progress of all workbooks together. The open lesson is that of the one in use. */
+    Room.Presence presence(Function<Learner, Instant> lastHeard) {
+        Learner.Identity first = workbooks.get(0).identity();
+        // Each connected workbook is heard every few seconds, so among those the latest work decides.
+        Instant heard =
+                workbooks.stream().map(lastHeard).max(Comparator.naturalOrder()).orElseThrow();
+        Instant recently = heard.minus(Limits.LONG_POLL.multipliedBy(2));
+        List<Learner> byUse = workbooks.stream()
+                .sorted(Comparator.comparing((Learner each) -> !each.left())
+                        .thenComparing(each -> lastHeard.apply(each).isAfter(recently))
+                        .thenComparing(each -> each.activity().advanced()))
+                .toList();
+        Map<String, ExerciseProgress> exercises = new HashMap<>();
+        Set<String> handedIn = new HashSet<>();
+        for (Learner each : byUse) {
+            each.exercises()
+                    .forEach((id, progress) -> exercises.merge(
+                            id, progress, (older, newer) -> older.passed() || !newer.started() ? older : newer));
+            handedIn.addAll(each.handedIn());
+        }
+        Learner active = byUse.get(byUse.size() - 1);
+        return new Room.Presence(
+                new Learner(
+                        new Learner.Identity(first.id(), name, first.folder(), first.tokenHash()),
+                        active.left(),
+                        active.activity(),
+                        exercises,
+                        handedIn,
+                        workbooks.stream()
+                                .flatMap(each -> each.hand().stream())
+                                .max(Comparator.comparing(Learner.Hand::raised))),
+                heard);
+    }
+}

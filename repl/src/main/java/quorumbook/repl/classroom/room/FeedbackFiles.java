@@ -1,0 +1,58 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import quorumbook.repl.classroom.protocol.Feedback;
+import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.grading.format.FileName;
+
+/** The released grades, one file for each assignment. {@code grade} writes them, and the class reads them at each request. */
+public record FeedbackFiles(Path root) {
+
+    /** @param workbooks the hashes of the tokens that were one row when it was graded */
+    public record Addressed(List<String> workbooks, Feedback.GradedAssignment grades) {
+        public static Addressed to(ClassRow row, Feedback.GradedAssignment grades) {
+            return new Addressed(row.tokenHashes(), grades);
+        }
+    }
+
+    record Content(List<Addressed> learners) {}
+
+    public void release(String assignment, List<Addressed> learners) throws IOException {
+        Json.writeFile(file(assignment), new Content(learners));
+    }
+
+    /** Whether something else than this was released. */
+    public boolean isOutdated(String assignment, List<Addressed> learners) {
+        try {
+            return Files.exists(file(assignment))
+                    && !Json.readFile(file(assignment), Content.class)
+                            .learners()
+                            .equals(learners);
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
+    private Path file(String assignment) {
+        return ClassFolder.feedback(root).resolve(FileName.of(assignment) + ".json");
+    }
+
+    /** Only grades that rest on this row's workbooks alone, so undoing a wrong merge hides the joint grades at once. */
+    Feedback of(ClassRow row) throws IOException {
+        List<Feedback.GradedAssignment> own = new ArrayList<>();
+        for (String name : ClassFolder.names(ClassFolder.feedback(root))) {
+            if (name.endsWith(".json") && !name.startsWith(".")) {
+                Json.readFile(ClassFolder.feedback(root).resolve(name), Content.class).learners().stream()
+                        .filter(each -> row.tokenHashes().containsAll(each.workbooks()))
+                        .forEach(each -> own.add(each.grades()));
+            }
+        }
+        own.sort(Comparator.comparing(Feedback.GradedAssignment::due));
+        return new Feedback(own);
+    }
+}

@@ -1,0 +1,47 @@
+package quorumbook.repl.classroom.room;
+
+import java.io.IOException;
+import quorumbook.repl.classroom.protocol.SafeText;
+
+/** What the teacher can do to the rows of a class. A mistake is an {@link IllegalArgumentException} with a message for the teacher. */
+public record RowEditor(Room room) {
+
+    public void rename(int id, String typed) throws IOException {
+        String name = SafeText.name(typed);
+        room.decide(register -> {
+            if (room.rows().stream()
+                    .anyMatch(row ->
+                            row.id() != id && !row.removed() && row.name().equalsIgnoreCase(name))) {
+                throw new IllegalArgumentException(
+                        "Another learner has that name. Merge the two if they are one person, or add the student id.");
+            }
+            register.names().put(register.rowOf(room.row(id).workbooks().get(0)), name);
+        });
+    }
+
+    public void merge(int id, int intoId) throws IOException {
+        room.decide(register -> {
+            ClassRow from = room.row(id);
+            ClassRow into = room.row(intoId);
+            if (id == intoId || from.removed() || into.removed()) {
+                throw new IllegalArgumentException("Choose two different learners who are not removed.");
+            }
+            from.tokenHashes()
+                    .forEach(workbook -> register.mergedInto()
+                            .put(workbook, register.rowOf(into.workbooks().get(0))));
+        });
+    }
+
+    /** Undoes the merges of that row. */
+    public void separate(int id) throws IOException {
+        room.decide(register -> room.row(id).tokenHashes().forEach(register.mergedInto()::remove));
+    }
+
+    public void remove(int id) throws IOException {
+        room.decide(register -> register.removed().addAll(room.row(id).tokenHashes()));
+    }
+
+    public void restore(int id) throws IOException {
+        room.decide(register -> room.row(id).tokenHashes().forEach(register.removed()::remove));
+    }
+}

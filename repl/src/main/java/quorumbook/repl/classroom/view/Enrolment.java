@@ -1,0 +1,54 @@
+package quorumbook.repl.classroom.view;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.classroom.room.ClassRow;
+import quorumbook.repl.classroom.room.TermFiles;
+import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.Student;
+
+/**
+ * How the class compares with the roster, and which rows need the teacher's decision.
+ *
+ * @param notJoined empty without a roster
+ * @param problems mistakes in the teacher's files
+ */
+public record Enrolment(
+        Optional<List<String>> notJoined, List<Doubt> doubts, List<String> problems, boolean joiningClosed) {
+    public static final Enrolment NONE = new Enrolment(Optional.empty(), List.of(), List.of(), false);
+
+    public record Doubt(int learner, String name, String reason) {}
+
+    public static Enrolment of(List<ClassRow> rows, TermFiles.Applied files, boolean joiningClosed) {
+        Optional<Matching> matching = files.people().matching();
+        List<Doubt> doubts = rows.stream()
+                .filter(row -> !row.removed())
+                .flatMap(row -> reason(row, matching).map(why -> new Doubt(row.id(), row.name(), why)).stream())
+                .toList();
+        return new Enrolment(matching.map(Enrolment::notJoined), doubts, files.problems(), joiningClosed);
+    }
+
+    /** A student whom two rows claim has joined. */
+    private static List<String> notJoined(Matching matching) {
+        return matching.absent().stream()
+                .filter(student -> !matching.unmatched().containsValue(List.of(student)))
+                .map(Student::label)
+                .toList();
+    }
+
+    private static Optional<String> reason(ClassRow row, Optional<Matching> matching) {
+        if (matching.isEmpty()) {
+            return Optional.of("The name was taken. Merge the rows, or rename this one.")
+                    .filter(any -> row.isNumbered());
+        }
+        return Optional.ofNullable(matching.get().unmatched().get(row.key())).map(students -> switch (students.size()) {
+            case 0 -> "Not on the roster.";
+            case 1 -> "One of several rows for " + students.get(0).label() + ".";
+            default -> "Fits several students. Rename it to name and student id.";
+        });
+    }
+
+    Enrolment withoutNames() {
+        return new Enrolment(Optional.empty(), List.of(), List.of(), joiningClosed);
+    }
+}

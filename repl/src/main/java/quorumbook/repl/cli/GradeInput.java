@@ -1,0 +1,71 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.grading.intake.Earlier;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.roster.Roster;
+
+/**
+ * The submissions of a run, with what classrooms and the roster know about them.
+ *
+ * @param learners also those of earlier runs
+ */
+record GradeInput(Intakes intakes, Learners learners, List<ClassRecords> classes) {
+
+    /** @param given the paths on the command line */
+    static GradeInput of(List<Path> given, Intakes found, Earlier earlier, Optional<Roster> roster) throws IOException {
+        Set<Path> roots = new TreeSet<>();
+        for (Path path : given) {
+            ClassRecords.around(path).ifPresent(roots::add);
+        }
+        List<Intake> intakes = found.learners().stream()
+                .map(each -> roster.map(students -> students.dated(each)).orElse(each))
+                .toList();
+        Learners learners = earlier.learners().with(intakes);
+        List<String> remarks = new ArrayList<>(found.remarks());
+        List<ClassRecords> classes = new ArrayList<>();
+        for (Path root : roots) {
+            ClassRecords records = ClassRecords.read(root, folder -> key(folder, found, earlier), remarks::add);
+            intakes = records.complete(intakes);
+            learners = learners.and(records.learners());
+            classes.add(records);
+            records.rows().stream()
+                    .filter(row -> row.removed() && !records.keys(row).isEmpty())
+                    .forEach(row ->
+                            remarks.add(Message.of("{0} is removed from the class, and is not graded.", row.name())));
+        }
+        return new GradeInput(new Intakes(intakes, remarks, found.keys()), learners, classes);
+    }
+
+    /** A folder that is not part of this run has the key that an earlier run gave it. */
+    private static Optional<String> key(Path folder, Intakes found, Earlier earlier) {
+        return Optional.ofNullable(found.keys().get(folder))
+                .or(() -> Optional.of(String.valueOf(folder.getFileName()))
+                        .filter(name -> earlier.keys().contains(name)
+                                && !found.keys().containsValue(name)
+                                && Files.isDirectory(folder)));
+    }
+
+    /** The people of this run, and those with these keys. */
+    People people(Collection<String> earlier, Optional<Roster> roster) {
+        return People.of(
+                learners,
+                Stream.concat(intakes.learners().stream().map(Intake::learner), earlier.stream())
+                        .toList(),
+                roster);
+    }
+}

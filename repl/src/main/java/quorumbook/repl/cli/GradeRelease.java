@@ -1,0 +1,128 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.classroom.protocol.Feedback;
+import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.classroom.room.ClassRow;
+import quorumbook.repl.classroom.room.FeedbackFiles;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Gives a classroom the grades that its learners may see. */
+record GradeRelease(ClassRecords classroom, ClassGrades grades) {
+    /** Keeps a whole term's feedback within the size of one response. */
+    private static final int LONGEST_TEXT = 500;
+
+    /** Releases these assignments, and warns of others whose released grades differ from the present ones. */
+    Page release(Term term, List<Assignment> released) throws IOException {
+        if (term.equals(Term.NONE)) {
+            return Page.empty();
+        }
+        Page.Writing page = Page.writing();
+        Map<ClassRow, Entry> recipients = recipients(key -> page.line(Span.warning(Message.of(
+                "{0} gets no feedback, because their grades include work that is not in their folders of the class. If it is theirs, write {0} into their cell of the roster's column 'Quorumbook'.",
+                key))));
+        for (Assignment assignment : term.assignments()) {
+            List<FeedbackFiles.Addressed> feedback = recipients.entrySet().stream()
+                    .map(each -> FeedbackFiles.Addressed.to(each.getKey(), graded(assignment, each.getValue())))
+                    .toList();
+            if (released.contains(assignment)) {
+                classroom.feedback().release(assignment.name(), feedback);
+                page.line(Span.good(Message.of(
+                        "Released {0}. Learners who can see their grades with /feedback: {1}.",
+                        assignment.name(), feedback.size())));
+            } else if (classroom.feedback().isOutdated(assignment.name(), feedback)) {
+                page.line(Span.warning(Message.of(
+                        "Learners still see earlier grades of {0}. To update them, add --assignment \"{0}\" --release.",
+                        assignment.name())));
+            }
+        }
+        return page.done();
+    }
+
+    private Map<ClassRow, Entry> recipients(Consumer<String> withheld) throws IOException {
+        Map<String, Entry> entries = new HashMap<>();
+        grades.entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
+        Map<ClassRow, Entry> recipients = new LinkedHashMap<>();
+        for (ClassRow row : classroom.rows()) {
+            String key = classroom.keys(row).stream().findFirst().orElse("");
+            Entry entry = entries.get(key);
+            if (entry != null && (entry.person().isConfirmed(key) || isOwnWork(entry, row))) {
+                recipients.put(row, entry);
+            } else if (entry != null) {
+                withheld.accept(key);
+            }
+        }
+        return recipients;
+    }
+
+    /** A typed name can lead to another's work: through the roster, or by giving the key that a download had in an earlier run. */
+    private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
+        Set<String> texts = classroom.texts(row);
+        return entry.person().sources().size() == 1
+                && entry.results().values().stream()
+                        .map(each -> each.result().submitted())
+                        .allMatch(text -> text.isEmpty() || texts.contains(text));
+    }
+
+    private static Feedback.GradedAssignment graded(Assignment assignment, Entry entry) {
+        List<Scored> own = entry.of(assignment.exercises()).toList();
+        return new Feedback.GradedAssignment(
+                assignment.name(),
+                assignment.due().toInstant(),
+                grade(assignment.total().of(own)),
+                own.stream().map(GradeRelease::exercise).toList());
+    }
+
+    /** The reason for open points is left out, since it may name other learners. */
+    private static Feedback.GradedExercise exercise(Scored scored) {
+        List<Sentence> notes = new ArrayList<>();
+        if (scored.result().nothingHandedIn()) {
+            notes.add(Sentence.of("Nothing was handed in."));
+        }
+        scored.result().limits().forEach(limit -> notes.add(sentence(limit)));
+        scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
+        notes.addAll(scored.adjustment().notes());
+        return new Feedback.GradedExercise(
+                scored.result().exercise(),
+                grade(Score.of(scored)),
+                notes,
+                scored.adjustment().comment(),
+                scored.result().checks().stream()
+                        .filter(check -> check.verdict() == Outcome.FAIL)
+                        .map(check -> new Feedback.FailedCheck(
+                                check.id(),
+                                sentence(check.claim()),
+                                sentence(check.expected()),
+                                sentence(check.actual())))
+                        .toList());
+    }
+
+    private static Sentence sentence(String stored) {
+        return Sentence.of(SafeText.line(stored, LONGEST_TEXT));
+    }
+
+    private static Feedback.Grade grade(Score score) {
+        return new Feedback.Grade(
+                score.isForAPerson() ? Optional.empty() : Optional.of(Score.plain(score.earned())),
+                Score.plain(score.max()));
+    }
+}

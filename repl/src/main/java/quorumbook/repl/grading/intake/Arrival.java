@@ -1,0 +1,52 @@
+package quorumbook.repl.grading.intake;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * When work was handed in, according to the classroom or the course site. A file's own time is never used.
+ *
+ * @param time in ISO 8601; empty for the kinds that have none
+ */
+public record Arrival(Kind kind, String time) {
+    public static final Arrival UNKNOWN = new Arrival(Kind.UNKNOWN, "");
+
+    public enum Kind {
+        UNKNOWN,
+        INSTANT,
+        /** Blackboard and Moodle state no zone. */
+        LOCAL_TIME,
+        /** Canvas states no time, only whether the work was late. */
+        MARKED_LATE,
+        MARKED_PUNCTUAL
+    }
+
+    public static Arrival at(Instant time) {
+        return new Arrival(Kind.INSTANT, time.toString());
+    }
+
+    /** Unknown unless the text has that format. */
+    public static Arrival parse(String text, String pattern, Locale locale) {
+        try {
+            var time = DateTimeFormatter.ofPattern(pattern, locale).parseBest(text, Instant::from, LocalDateTime::from);
+            return new Arrival(time instanceof Instant ? Kind.INSTANT : Kind.LOCAL_TIME, time.toString());
+        } catch (DateTimeException e) {
+            return UNKNOWN;
+        }
+    }
+
+    /** A local time is taken to be in that zone. */
+    public Optional<ZonedDateTime> in(ZoneId zone) {
+        return switch (kind) {
+            case INSTANT -> Optional.of(Instant.parse(time).atZone(zone));
+            case LOCAL_TIME -> Optional.of(LocalDateTime.parse(time).atZone(zone));
+            case UNKNOWN, MARKED_LATE, MARKED_PUNCTUAL -> Optional.empty();
+        };
+    }
+}

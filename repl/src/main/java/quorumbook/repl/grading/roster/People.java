@@ -1,0 +1,148 @@
+package quorumbook.repl.grading.roster;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.intake.Learners;
+
+/** Who is who in a class. The classroom, the gradebooks, extensions and overrides all identify people through this. */
+public final class People {
+    private final List<Person> all = new ArrayList<>();
+    private final Map<String, Person> byKey = new HashMap<>();
+    private final Optional<Matching> matching;
+    private final Optional<Lookup> lookup;
+
+    private People(Optional<Matching> matching) {
+        this.matching = matching;
+        this.lookup = matching.map(each -> new Lookup(each.roster()));
+    }
+
+    /** Applies the teacher's merges and removals to these keys, and matches the rest with the roster. */
+    public static People of(Learners learners, Collection<String> keys, Optional<Roster> roster) {
+        Map<String, List<String>> sources = new TreeMap<>();
+        for (String key : new TreeSet<>(keys)) {
+            learners.row(key)
+                    .ifPresent(row -> sources.computeIfAbsent(row, any -> new ArrayList<>())
+                            .add(key));
+        }
+        Map<String, Identity> identities =
+                sources.keySet().stream().collect(Collectors.toMap(key -> key, learners::identity));
+        People people = new People(roster.map(students -> Matching.of(students, identities)));
+        people.matching.ifPresent(found -> people.addStudents(found, sources, learners));
+        sources.forEach((key, own) -> {
+            if (!people.byKey.containsKey(own.get(0))) {
+                people.add(new Person(key, learners.identity(key), Optional.empty(), List.of(own)));
+            }
+        });
+        return people;
+    }
+
+    private void addStudents(Matching found, Map<String, List<String>> sources, Learners learners) {
+        Set<String> taken = Stream.concat(
+                        sources.keySet().stream(), sources.values().stream().flatMap(List::stream))
+                .map(key -> key.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toCollection(HashSet::new));
+        Map<Student, List<String>> rows = new HashMap<>();
+        found.matched()
+                .forEach((key, student) ->
+                        rows.computeIfAbsent(student, any -> new ArrayList<>()).add(key));
+        for (Student student : found.roster().students()) {
+            List<String> own = rows.getOrDefault(student, List.of());
+            // A site's key goes first: its identity has the id that the site's import needs.
+            String key = own.stream()
+                    .min(Comparator.comparing(
+                            each -> !learners.identity(each).site().isCourseSite()))
+                    .orElseGet(() -> freeKey(student, taken));
+            add(new Person(
+                    key,
+                    own.isEmpty() ? Identity.named(key) : learners.identity(key),
+                    Optional.of(student),
+                    own.stream()
+                            .map(each -> sources.getOrDefault(each, List.of()))
+                            .toList()));
+        }
+    }
+
+    /** The key of a student without a submission, for this run's files only. */
+    private static String freeKey(Student student, Set<String> taken) {
+        String plain =
+                student.label().replaceAll("[^\\p{L}\\p{N}\\p{M}._@]+", "-").replaceAll("^[-.@]+|[-.]+$", "");
+        String base = plain.isEmpty() ? "student" : plain;
+        String key = base;
+        for (int number = 2; !taken.add(key.toLowerCase(Locale.ROOT)); number++) {
+            key = base + "~" + number;
+        }
+        return key;
+    }
+
+    private void add(Person person) {
+        all.add(person);
+        if (!person.sources().isEmpty()) {
+            byKey.put(person.key(), person);
+            person.keys().forEach(key -> byKey.put(key, person));
+        }
+    }
+
+    /** The students in the roster's order, then the others by key. */
+    public List<Person> all() {
+        return Collections.unmodifiableList(all);
+    }
+
+    /** Present if there is a roster. */
+    public Optional<Matching> matching() {
+        return matching;
+    }
+
+    /** Whose submission has that key. */
+    public Optional<Person> owner(String key) {
+        return Optional.ofNullable(byKey.get(key));
+    }
+
+    /**
+     * Whom the teacher means by a key, a student id, a login, an email address or a name.
+     *
+     * @param where the file and line that has the text
+     * @throws IllegalArgumentException if it fits several people
+     */
+    public Optional<Person> find(String text, String where) {
+        List<Student> students = lookup.map(
+                        each -> each.candidates(text, Identity.named(text)).students())
+                .orElse(List.of());
+        if (students.size() < 2 && byKey.containsKey(text)) {
+            return owner(text);
+        }
+        String letters = Spelling.letters(text);
+        List<Person> found = all.stream()
+                .filter(person -> students.isEmpty()
+                        ? Spelling.id(person.key()).equals(Spelling.id(text))
+                                || Spelling.rotations(person.identity().name()).contains(letters)
+                        : person.student().filter(students::contains).isPresent())
+                .toList();
+        if (found.size() > 1) {
+            throw new IllegalArgumentException(
+                    "%s: '%s' fits several students (%s). Write the student id, or the key that the class report shows."
+                            .formatted(
+                                    where, text, found.stream().map(Person::key).collect(Collectors.joining(", "))));
+        }
+        return found.stream().findFirst();
+    }
+
+    /** The message for a text for which {@link #find} has nobody. */
+    public static String unknown(String text, String where) {
+        return "%s: '%s' is nobody in this class. Write a name or key as the class report shows it, or an id from --roster."
+                .formatted(where, text);
+    }
+}

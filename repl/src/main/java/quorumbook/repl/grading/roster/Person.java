@@ -1,0 +1,31 @@
+package quorumbook.repl.grading.roster;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.repl.grading.intake.Identity;
+
+/**
+ * One row of every table: a student of the roster, or a learner who is not matched to one.
+ *
+ * @param sources the keys of their submissions. Workbooks that the teacher has merged in the classroom are one source.
+ */
+public record Person(String key, Identity identity, Optional<Student> student, List<List<String>> sources) {
+
+    public List<String> keys() {
+        return sources.stream().flatMap(List::stream).toList();
+    }
+
+    public String name() {
+        return student.map(Student::name)
+                .filter(name -> !name.isEmpty())
+                .orElse(identity.name().isEmpty() ? key : identity.name());
+    }
+
+    /** Whether the teacher has written that key into the student's row of the roster. */
+    public boolean isConfirmed(String submission) {
+        return student.stream()
+                .flatMap(each -> each.keys().stream())
+                .map(Spelling::id)
+                .anyMatch(Spelling.id(submission)::equals);
+    }
+}

@@ -1,0 +1,57 @@
+package quorumbook.repl.grading.rubric;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Message;
+
+/**
+ * What the late rule and the teacher have added to a result. The receipt knows nothing of it.
+ *
+ * @param notes whole sentences, which the learner may read
+ * @param comment the teacher's own words; may be empty
+ */
+public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment) {
+    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "");
+
+    public enum Flag {
+        LATE,
+        OVERRIDDEN,
+        /** The submission has changed since the teacher's override or comment. */
+        CHANGED
+    }
+
+    public Adjustment {
+        flags = Set.copyOf(flags);
+        notes = List.copyOf(notes);
+    }
+
+    public Adjustment with(Sentence note, Flag... more) {
+        return new Adjustment(
+                Stream.concat(flags.stream(), Stream.of(more)).collect(Collectors.toSet()),
+                Stream.concat(notes.stream(), Stream.of(note)).toList(),
+                comment);
+    }
+
+    public Adjustment withComment(String text) {
+        return new Adjustment(flags, notes, text);
+    }
+
+    /** Such as {@code late}. */
+    public List<String> labels() {
+        return flags.stream()
+                .sorted()
+                .map(flag -> flag.name().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    /** The notes and the comment; empty if there are none. */
+    public String text() {
+        return (notes.stream().map(Sentence::toString).collect(Collectors.joining(" "))
+                        + (comment.isEmpty() ? "" : " " + Message.of("Comment: {0}", comment)))
+                .strip();
+    }
+}

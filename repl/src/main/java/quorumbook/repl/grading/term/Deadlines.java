@@ -1,0 +1,102 @@
+package quorumbook.repl.grading.term;
+
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import quorumbook.labs.history.Sentence;
+import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+
+/** When each learner's work is due, with their extensions, and what lateness costs. A learner is named by any of their keys. */
+public final class Deadlines {
+
+    private final Term term;
+    private final Map<Grant, ZonedDateTime> extensions = new HashMap<>();
+
+    private record Grant(String learner, String assignment) {}
+
+    private Deadlines(Term term) {
+        this.term = term;
+    }
+
+    /** @param problems gets a message for each extension that names nobody or several people; it is left out */
+    public static Deadlines of(Term term, People people, Consumer<String> problems) {
+        Deadlines deadlines = new Deadlines(term);
+        for (Assignment assignment : term.assignments()) {
+            for (Assignment.Extension extension : assignment.extensions()) {
+                try {
+                    people.find(extension.student(), extension.where())
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    People.unknown(extension.student(), extension.where())))
+                            .keys()
+                            .forEach(key -> deadlines.extensions.merge(
+                                    new Grant(key, assignment.name()),
+                                    extension.due(),
+                                    (one, other) -> one.isAfter(other) ? one : other));
+                } catch (IllegalArgumentException e) {
+                    problems.accept(String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        return deadlines;
+    }
+
+    public Term term() {
+        return term;
+    }
+
+    public ZonedDateTime due(String learner, Assignment assignment) {
+        return extensions.getOrDefault(new Grant(learner, assignment.name()), assignment.due());
+    }
+
+    /** The days that have begun since the due minute ended. A site's mark counts as one day, and an unknown time as none. */
+    long daysLate(HandIn handIn) {
+        if (handIn.arrival().kind() == Arrival.Kind.MARKED_LATE) {
+            return 1;
+        }
+        return term.with(handIn.exercise())
+                .flatMap(assignment -> {
+                    ZonedDateTime end = due(handIn.learner(), assignment).plusMinutes(1);
+                    return handIn.arrival()
+                            .in(assignment.due().getZone())
+                            .filter(time -> !time.isBefore(end))
+                            .map(time -> ChronoUnit.DAYS.between(end, time) + 1);
+                })
+                .orElse(0L);
+    }
+
+    /** Marks the result if that hand-in was late, and applies the late rule. */
+    Scored apply(HandIn handIn, Scored scored) {
+        long days = daysLate(handIn);
+        if (days == 0) {
+            return scored;
+        }
+        Optional<Assignment> assignment = term.with(handIn.exercise());
+        Optional<Sentence> times = assignment.flatMap(each -> handIn.arrival()
+                .in(each.due().getZone())
+                .map(time -> Sentence.of(
+                        "Late: handed in {0}, due {1}.",
+                        Assignment.format(time), Assignment.format(due(handIn.learner(), each)))));
+        Adjustment late = scored.adjustment()
+                .with(times.orElse(Sentence.of("The course site marks this as late.")), Adjustment.Flag.LATE);
+        // Without a time, nobody can tell whether an extension was kept.
+        int percent = assignment
+                .filter(each -> times.isPresent() || !extensions.containsKey(new Grant(handIn.learner(), each.name())))
+                .map(each -> each.late().percentAfter(days))
+                .orElse(0);
+        return percent == 0
+                ? scored.with(late)
+                : new Scored(
+                        scored.result(),
+                        scored.points().reducedBy(percent),
+                        late.with(Sentence.of(
+                                "The late rule takes {0}% off {1} points.",
+                                percent, Score.plain(scored.points().earned()))));
+    }
+}

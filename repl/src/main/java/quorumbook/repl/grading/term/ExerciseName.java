@@ -1,0 +1,23 @@
+package quorumbook.repl.grading.term;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/** An exercise as a teacher names it in a file: {@code zookeeper/tree}, or {@code tree} if only one track has that. */
+final class ExerciseName {
+    private ExerciseName() {}
+
+    /** @throws IllegalArgumentException that begins with {@code where} */
+    static String resolve(String name, Collection<String> known, String where) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        List<String> found = known.stream()
+                .filter(id -> id.equals(lower) || id.endsWith("/" + lower))
+                .toList();
+        if (found.size() != 1) {
+            throw new IllegalArgumentException("%s: '%s' does not name one exercise. Write one of %s."
+                    .formatted(where, name, String.join(", ", found.isEmpty() ? known : found)));
+        }
+        return found.get(0);
+    }
+}

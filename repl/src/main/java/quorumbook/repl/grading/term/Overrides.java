@@ -1,0 +1,125 @@
+package quorumbook.repl.grading.term;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import quorumbook.labs.history.Sentence;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.roster.Person;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.OverridesFile.Line;
+
+/** The points and comments that the teacher has set. They come after the rubric and the late rule. */
+public final class Overrides {
+    public static final String FILE = "overrides.csv";
+
+    private static final StateFile<Seen> SEEN = new StateFile<>("overrides-seen.json", Seen.class);
+
+    private final Map<List<String>, Line> lines = new LinkedHashMap<>();
+    private final Map<String, List<String>> seen = new TreeMap<>();
+
+    /** @param submissions by the digest of a line, the SHA-256 of the texts that it was written for */
+    record Seen(Map<String, List<String>> submissions) {}
+
+    private Overrides() {}
+
+    public static Overrides none() {
+        return new Overrides();
+    }
+
+    /** @throws IllegalArgumentException with the file, the line and what to do */
+    public static Overrides in(Path out, People people, Collection<String> known, Rubric rubric) {
+        Overrides overrides = new Overrides();
+        for (Line line : new OverridesFile(out.resolve(FILE), people, known, rubric).read()) {
+            Line earlier = overrides.lines.put(List.of(line.person().key(), line.exercise()), line);
+            if (earlier != null) {
+                throw new IllegalArgumentException("%s: %s already decides %s of %s. Keep one of the two lines."
+                        .formatted(
+                                line.where(),
+                                earlier.where(),
+                                line.exercise(),
+                                line.person().name()));
+            }
+        }
+        SEEN.read(out).ifPresent(stored -> overrides.seen.putAll(stored.submissions()));
+        return overrides;
+    }
+
+    /**
+     * Stores which submission each new line is about: the one on the pages that the teacher has read, or the present one if the exercise
+     * was never graded. Also creates the teacher's file if it is missing.
+     */
+    public void record(List<Intake> intakes, List<AttemptResult> earlier, Path out, Store store) throws IOException {
+        if (Files.notExists(out.resolve(FILE))) {
+            // With the byte order mark, Excel reads and saves the file as UTF-8.
+            store.keep(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
+        }
+        if (!lines.isEmpty()) {
+            lines.values().forEach(line -> seen.computeIfAbsent(line.digest(), any -> basis(line, intakes, earlier)));
+            SEEN.write(store, new Seen(seen));
+        }
+    }
+
+    private static List<String> basis(Line line, List<Intake> intakes, List<AttemptResult> earlier) {
+        List<String> keys = line.person().keys();
+        List<AttemptResult> graded = earlier.stream()
+                .filter(each -> each.exercise().equals(line.exercise()))
+                .toList();
+        return graded.isEmpty()
+                ? intakes.stream()
+                        .filter(each -> keys.contains(each.learner()))
+                        .flatMap(each -> each.versions().stream())
+                        .filter(each -> each.exercise().equals(line.exercise()))
+                        .map(each -> each.text().sha256())
+                        .toList()
+                : graded.stream()
+                        .filter(each -> keys.contains(each.learner()))
+                        .map(AttemptResult::submitted)
+                        .toList();
+    }
+
+    public List<String> exercises() {
+        return lines.values().stream().map(Line::exercise).distinct().toList();
+    }
+
+    public boolean has(Person person, String exercise) {
+        return lines.containsKey(List.of(person.key(), exercise));
+    }
+
+    /** @param latest the person's latest results of that exercise */
+    public Scored apply(Person person, Scored scored, List<AttemptResult> latest) {
+        Line line = lines.get(List.of(person.key(), scored.result().exercise()));
+        if (line == null) {
+            return scored;
+        }
+        Adjustment adjustment = scored.adjustment().withComment(line.comment());
+        if (line.points().isPresent()) {
+            String points = Score.plain(line.points().get());
+            adjustment = adjustment.with(
+                    scored.isForAPerson()
+                            ? Sentence.of("The teacher has set the points to {0}; they were open.", points)
+                            : Sentence.of(
+                                    "The teacher has set the points to {0}, in place of {1}.",
+                                    points, Score.plain(scored.points().earned())),
+                    Adjustment.Flag.OVERRIDDEN);
+        }
+        List<String> basis = seen.getOrDefault(line.digest(), List.of());
+        if (latest.stream().map(AttemptResult::submitted).anyMatch(text -> !text.isEmpty() && !basis.contains(text))) {
+            adjustment = adjustment.with(
+                    Sentence.of("The submission has changed since the teacher looked at it."), Adjustment.Flag.CHANGED);
+        }
+        return new Scored(
+                scored.result(), line.points().map(scored.points()::setTo).orElse(scored.points()), adjustment);
+    }
+}

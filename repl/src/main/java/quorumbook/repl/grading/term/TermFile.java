@@ -1,0 +1,113 @@
+package quorumbook.repl.grading.term;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.repl.grading.rubric.Place;
+
+/** Reads the YAML file that docs/term.md describes. */
+final class TermFile {
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:T| +)(\\d\\d?):(\\d\\d)(?::\\d\\d)? *(\\S*)");
+    private static final Pattern LATE = Pattern.compile("(?i)(100|\\d\\d?) *%( +(?:per|a) +day)?");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}]\\P{C}{0,59}");
+
+    private final Collection<String> known;
+    private final Set<String> names = new HashSet<>();
+    private final Set<String> assigned = new HashSet<>();
+
+    TermFile(Collection<String> known) {
+        this.known = known;
+    }
+
+    Term read(Path file) {
+        try {
+            Place root = Place.read(file, "the file is empty; it begins with assignments:");
+            root.keys("assignments");
+            return new Term(root.required("assignments").items().stream()
+                    .map(this::assignment)
+                    .toList());
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "Cannot read %s. Give --term a YAML file that exists and that you may read.".formatted(file), e);
+        }
+    }
+
+    private Assignment assignment(Place place) {
+        Map<String, Place> keys = place.keys("name", "exercises", "due", "late", "extensions");
+        Place name = place.required("name");
+        if (!NAME.matcher(name.text()).matches() || !names.add(name.text().toLowerCase(Locale.ROOT))) {
+            throw name.refused(
+                    "give each assignment a name of its own, which begins with a letter or digit and has at most 60 characters");
+        }
+        List<String> exercises =
+                place.required("exercises").items().stream().map(this::exercise).toList();
+        ZonedDateTime due = time(place.required("due"), "");
+        List<Assignment.Extension> extensions = new ArrayList<>();
+        Optional.ofNullable(keys.get("extensions"))
+                .filter(each -> !each.isScalar() || !each.text().isEmpty())
+                .map(Place::entries)
+                .orElse(Map.of())
+                .forEach((student, until) -> {
+                    ZonedDateTime extended = time(until, due.getZone().getId());
+                    if (extended.isBefore(due)) {
+                        throw until.refused(
+                                "this extension ends before the assignment is due; write a later time, or delete it");
+                    }
+                    extensions.add(new Assignment.Extension(student, extended, until.where()));
+                });
+        return new Assignment(
+                name.text(),
+                exercises,
+                due,
+                keys.containsKey("late") ? late(keys.get("late")) : Assignment.LateRule.NONE,
+                extensions);
+    }
+
+    private String exercise(Place place) {
+        String id = ExerciseName.resolve(place.text(), known, place.where());
+        if (!assigned.add(id)) {
+            throw place.refused(id + " is assigned twice; keep it in one assignment");
+        }
+        return id;
+    }
+
+    /** @param defaultZone empty if the time must state one */
+    private static ZonedDateTime time(Place place, String defaultZone) {
+        Matcher time = TIME.matcher(place.text());
+        String remedy =
+                "'%s' is no date, time and zone; write it like 2027-03-08 23:59 Europe/Berlin".formatted(place.text());
+        if (!time.matches()) {
+            throw place.refused(remedy);
+        }
+        try {
+            return LocalDate.parse(time.group(1))
+                    .atTime(Integer.parseInt(time.group(2)), Integer.parseInt(time.group(3)))
+                    .atZone(ZoneId.of(time.group(4).isEmpty() ? defaultZone : time.group(4)));
+        } catch (DateTimeException e) {
+            throw place.refused(remedy);
+        }
+    }
+
+    private static Assignment.LateRule late(Place place) {
+        Matcher rule = LATE.matcher(place.text());
+        if (!rule.matches()) {
+            throw place.refused(
+                    "write what late work loses as a whole percentage, such as '10% per day', '50%' or '100%'");
+        }
+        return new Assignment.LateRule(Integer.parseInt(rule.group(1)), rule.group(2) != null);
+    }
+}

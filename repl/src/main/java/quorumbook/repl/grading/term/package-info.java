@@ -1,0 +1,5 @@
+/** The teacher's rules for a term: assignments, deadlines and overrides, and when work arrived. It changes no verdict or receipt. */
+@NullMarked
+package quorumbook.repl.grading.term;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,407 @@
+package quorumbook.repl.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static quorumbook.repl.classroom.Fixtures.BOOK;
+import static quorumbook.repl.classroom.Fixtures.TREE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.classroom.LocalClass;
+import quorumbook.repl.classroom.learner.ClassroomClient;
+import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.intake.Earlier;
+import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.report.Handmade;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.run.Paper;
+import quorumbook.repl.grading.run.Results;
+import quorumbook.repl.grading.run.Roll;
+import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.Term;
+
+/** From hand-in to feedback, with a real classroom and store. In place of a trial, a submission "// N" passes N of five checks. */
+class TermGradingTest {
+    private static final Instant DUE = Instant.parse("2097-03-04T22:59:00Z");
+    private static final List<String> KNOWN = Exercises.ids(Exercises.all(BOOK));
+    private static final Rubric RUBRIC = Rubric.plain(Map.of());
+
+    @TempDir
+    Path temp;
+
+    private Path out;
+    private Path termFile;
+    private Path rosterFile;
+    private LocalClass classroom;
+    private GradeOutputs.Written written;
+    private String said;
+
+    @BeforeEach
+    void start() throws Exception {
+        out = temp.resolve("grades");
+        rosterFile = Files.writeString(
+                temp.resolve("roster.csv"), "Name,Student ID,Username\nAna Ruiz,21001,ana\nBen Okafor,21002,ben\n");
+        termFile = Files.writeString(temp.resolve("term.yaml"), """
+                assignments:
+                  - name: week-1
+                    exercises: [tree]
+                    due: 2097-03-04 23:59 Europe/Berlin
+                    late: 10% per day
+                    extensions:
+                      Ben Okafor: 2097-03-06 23:59
+                """);
+        classroom = new LocalClass(temp.resolve("class"));
+        classroom.clock.advance(Duration.between(classroom.clock.instant(), DUE));
+        classroom.restartWith(rosterFile, termFile);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        classroom.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT59S, 10, 10", "PT60S, 9, 10", "P1DT59S, 9, 10", "P2DT60S, 7, 9", "P30D, 0, 0"})
+    void eachDayAfterTheDueMinuteOrTheExtensionCosts(Duration after, String ana, String ben) throws Exception {
+        classroom.clock.advance(after);
+        handIn("Ana Ruiz", 5);
+        handIn("21002", 5);
+        assertThat(grade()).containsExactly(ana, ben);
+    }
+
+    @Test
+    void aLateVersionCanOnlyRaiseTheGradeAndSendingAgainIsNotLate() throws Exception {
+        ClassroomClient ana = handIn("Ana Ruiz", 4);
+        ClassroomClient ben = handIn("Ben Okafor", 5);
+        classroom.clock.advance(Duration.ofHours(1));
+        ana.handIn(TREE, "// 1");
+        assertThat(grade()).containsExactly("8", "10");
+        ana.handIn(TREE, "// 5");
+        classroom.clock.advance(Duration.ofDays(7));
+        ana.handIn(TREE, "// 5, tidied");
+        ben.handIn(TREE, "// 5");
+        assertThat(grade()).containsExactly("9", "10");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Ana Ruiz", "21001", "21001 Ruiz Ana"})
+    void aSecondWorkbookSeesTheFirstOnesGradesOnlyWhileTheTeacherHasMergedThem(String typed) throws Exception {
+        ClassroomClient first = handIn("Ana Ruiz", 5);
+        ClassroomClient second = handIn(typed, 1);
+        assertThat(grade()).containsExactlyInAnyOrder("open", "0", "10", "2");
+        assertThat(points(second)).containsExactly("2");
+        assertThat(classroom.html()).contains("One of several rows for Ana Ruiz");
+
+        post("learners/2/merge", "1");
+        classroom.restartWith(rosterFile, termFile);
+        assertThat(grade()).containsExactly("10", "0");
+        assertThat(points(second)).containsExactly("10").isEqualTo(points(first));
+
+        post("learners/1/separate", "");
+        assertThat(points(second)).isEmpty();
+    }
+
+    @Test
+    void aTypedNameGivesNoAccessToWorkFromACourseSite() throws Exception {
+        ClassroomClient stranger = handIn("Ana Ruiz", 0);
+        grade(classroom.submissions(), download("ruizana_1_5_tree.jsh", 5));
+        assertThat(points(stranger)).isEmpty();
+        assertThat(said).contains("gets no feedback");
+    }
+
+    @Test
+    void norDoesANameThatGivesTheKeyOfAnEarlierDownload() throws Exception {
+        grade(download("Ana Ruiz_71_assignsubmission_file/tree.jsh", 5));
+        classroom.clock.advance(Duration.ofDays(1));
+        ClassroomClient workbook = handIn("Ana Ruiz", 0);
+        grade();
+        assertThat(points(workbook)).isEmpty();
+
+        Files.writeString(rosterFile, "Name,Student ID,Quorumbook\nAna Ruiz,1,Ana-Ruiz\nBen Okafor,2,\n");
+        grade();
+        assertThat(points(workbook)).containsExactly("10");
+    }
+
+    @Test
+    void aRemovedLearnerIsLeftOutAndCanBeRestoredAndRenamed() throws Exception {
+        handIn("Ana Ruiz", 5);
+        ClassroomClient ben = handIn("Bne", 3);
+        assertThat(grade()).containsExactly("10", "open", "6");
+        post("learners/2/remove", "");
+        post("joining/close", "");
+        classroom.restartWith(rosterFile, termFile);
+        assertThat(grade()).containsExactly("10", "0");
+        assertThatThrownBy(ben::feedback).hasMessageContaining("has removed");
+        assertThatThrownBy(() -> ben.join("Bne")).hasMessageContaining("has removed");
+        assertThatThrownBy(() -> classroom.join("Cy")).hasMessageContaining("no new learners");
+
+        post("learners/2/restore", "");
+        post("learners/2/rename", "Ben Okafor");
+        assertThat(ben.join("Bne").dueDates().orElseThrow())
+                .extracting(DueDate::due)
+                .containsExactly(DUE.plus(Duration.ofDays(2)));
+        assertThat(grade()).containsExactly("10", "6");
+    }
+
+    @Test
+    void anOverrideReachesEveryFormatAndIsFlaggedWhenTheSubmissionChanges() throws Exception {
+        ClassroomClient ana = handIn("Ana Ruiz", 2);
+        grade();
+        override("21001,tree,7.25,Explained in the lab");
+        assertThat(grade()).containsExactly("7.25", "0");
+        assertThat(written.wantsAPerson()).isFalse();
+        for (String file : List.of(
+                "index.html",
+                "learners/ana-ruiz.html",
+                "csv/attempts.csv",
+                "json/Ana-Ruiz/zookeeper.tree.json",
+                "junit/TEST-Ana-Ruiz.zookeeper.tree.xml",
+                "gradescope/Ana-Ruiz/results.json",
+                "github-classroom/Ana-Ruiz/result.json",
+                "classroom50/Ana-Ruiz/result.json",
+                "exercism/Ana-Ruiz/zookeeper.tree/results.json")) {
+            assertThat(out.resolve(file)).content(UTF_8).contains("to 7.25, in place of 4", "Explained in the lab");
+        }
+        for (String format : List.of("csv", "canvas", "moodle")) {
+            assertThat(out.resolve(format + "/gradebook.csv")).content(UTF_8).contains("week-1", ",7.25");
+        }
+        assertThat(out.resolve("gradescope/Ana-Ruiz/results.json"))
+                .content(UTF_8)
+                .containsPattern("^\\{\\s+\"score\" : 7.25,");
+        assertThat(points(ana)).containsExactly("7.25");
+
+        ana.handIn(TREE, "// 5");
+        grade();
+        assertThat(grade()).containsExactly("7.25", "0");
+        assertThat(written.findings()).singleElement().asString().contains("has changed since");
+        override("21001,tree,7.25,It stands");
+        grade();
+        assertThat(written.findings()).isEmpty();
+    }
+
+    @Test
+    void anOverrideClosesOpenPointsAndNeedsNoSubmission() throws Exception {
+        Path download = download("ruizana_1_5_tree.docx", 5);
+        assertThat(grade(download)).containsExactly("open", "0");
+        override("ana,tree,6,\nben,tree,3,Oral exam");
+        assertThat(grade(download)).containsExactly("6", "3");
+        assertThat(written.wantsAPerson()).isFalse();
+        assertThat(out.resolve("moodle/gradebook.csv")).content().contains("Ben Okafor,3.00");
+    }
+
+    @Test
+    void aBadOverrideIsRefusedWithItsLine() throws Exception {
+        handIn("Ana Ruiz", 5);
+        for (Map.Entry<String, String> each : Map.of(
+                        "Anna,tree,1,",
+                        ":2: 'Anna' is nobody",
+                        "ana,tre,1,",
+                        ":2: 'tre' does not name",
+                        "ana,tree,11,",
+                        "from 0 to 10",
+                        "ana,tree,7,5",
+                        "decimal point",
+                        "ana,tree,7,5,good",
+                        "more cells",
+                        "ana,tree,1,\n21001,tree,2,",
+                        "Keep one of the two",
+                        "ana,tree,1,\"good\nben,tree,2,copied",
+                        "missing quotation mark")
+                .entrySet()) {
+            override(each.getKey());
+            assertThatThrownBy(this::grade).hasMessageContainingAll("overrides.csv:2", each.getValue());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "' Europe/Berlin', '', 4",
+        "03-04, 02-30, 4",
+        "10%, 110%, 5",
+        "[tree], [tre], 3",
+        "[tree], '[tree, tree]', 3",
+        "late:, lat:, 5",
+        "03-06, 03-01, 7"
+    })
+    void aBadTermIsRefusedWithItsLineAndTheClassKeepsTheLastGoodOne(String right, String wrong, int line)
+            throws Exception {
+        Files.writeString(termFile, Files.readString(termFile).replace(right, wrong) + "# changed\n");
+        assertThatThrownBy(this::grade).hasMessageContaining("term.yaml:" + line + ": ");
+        assertThat(classroom.html()).contains("term.yaml:" + line + ": ", "due 2097-03-04 23:59 Europe/Berlin");
+    }
+
+    @Test
+    void canvasMarksLateWorkAndAnEarlierDownloadStillCounts() throws Exception {
+        grade(download("ruizana_1_5_tree.jsh", 4));
+        assertThat(grade(download("ruizana_LATE_1_6_tree.jsh", 2))).containsExactly("8", "0");
+        assertThat(grade(download("ruizana_LATE_1_7_tree.jsh", 5), download("okaforben_LATE_2_8_tree.jsh", 5)))
+                .containsExactly("9", "10");
+        assertThat(written.grades().results()).allMatch(each -> each.is(Adjustment.Flag.LATE));
+    }
+
+    @Test
+    void blackboardAndGradescopeGiveTimes() throws Exception {
+        Path blackboard = download("Week_ana_attempt_2097-03-04-23-30-00_tree.jsh", 4);
+        Files.writeString(blackboard.resolve("Week_ana_attempt_2097-03-05-00-30-00_tree.jsh"), "// 1");
+        Path gradescope = download("submission_1/tree.jsh", 5);
+        Files.writeString(
+                gradescope.resolve("submission_metadata.yml"),
+                "submission_1:\n  :submitters:\n  - :sid: '21002'\n  :created_at: 2097-03-06 15:30:07.000000000 -08:00\n");
+        assertThat(grade(blackboard, gradescope)).containsExactly("8", "9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Tuesday, 5 March 2097, 2:20 PM",
+                "Tuesday, March 5, 2097, 2:20 PM",
+                "Dienstag, 5. März 2097, 14:20"
+            })
+    void moodlesWorksheetGivesTheTimeAndItsZipHasEachStudentsOwnPage(String time) throws Exception {
+        Files.writeString(
+                rosterFile,
+                "Identifier;Full name;Grade;Maximum Grade;Last modified (submission);Last modified (grade)\nParticipant 71;张三;;10;"
+                        + time + ";-\nParticipant 72;Ben Okafor;;10;-;-\n");
+        assertThat(grade(download("San_71_assignsubmission_file/tree.jsh", 5))).containsExactly("9", "0");
+        try (ZipFile zip = new ZipFile(out.resolve("moodle-feedback.zip").toFile())) {
+            assertThat(zip.size()).isOne();
+            assertThat(zip.getInputStream(zip.getEntry("张三_71_assignsubmission_file_feedback.html")))
+                    .asString(UTF_8)
+                    .contains("9.00 of 10.00")
+                    .doesNotContain("Okafor", "index.html");
+        }
+    }
+
+    @Test
+    void anAnswerWaitsForItsLearnerAndReachesNobodyElse() throws Exception {
+        ClassroomClient ana = classroom.join("Ana Ruiz");
+        ClassroomClient other = classroom.join("Ana Ruiz");
+        post("hands/1", "Use a watch");
+        classroom.clock.advance(Duration.ofDays(1));
+        classroom.restartWith(rosterFile, termFile);
+        classroom.announce("Hello");
+        assertThat(ana.poll(0).await().messages())
+                .extracting(each -> each.text())
+                .containsExactly("Use a watch", "Hello");
+        assertThat(other.poll(0).await().messages())
+                .extracting(each -> each.text())
+                .containsExactly("Hello");
+        assertThat(LocalClass.request("GET", classroom.page().resolve("./?projector"), "")
+                        .body())
+                .contains("week-1")
+                .doesNotContain("Ruiz", "Okafor");
+    }
+
+    private ClassroomClient handIn(String name, int passes) throws Exception {
+        ClassroomClient client = classroom.join(name);
+        client.handIn(TREE, "// " + passes);
+        return client;
+    }
+
+    private Path download(String file, int passes) throws IOException {
+        Path folder = Files.createTempDirectory(temp, "download");
+        AtomicFiles.write(folder.resolve(file), "// " + passes);
+        return folder;
+    }
+
+    private void post(String path, String body) throws Exception {
+        assertThat(LocalClass.request("POST", classroom.page().resolve(path), body)
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private void override(String lines) throws IOException {
+        AtomicFiles.write(out.resolve(Overrides.FILE), "student,exercise,points,comment\n" + lines);
+    }
+
+    private static List<String> points(ClassroomClient learner) throws Exception {
+        return learner.feedback().assignments().stream()
+                .map(each -> each.grade().earned().orElse("open"))
+                .toList();
+    }
+
+    /** Grades and releases, and returns each row's points. */
+    private List<String> grade(Path... paths) throws IOException {
+        List<Path> given = paths.length == 0 ? List.of(classroom.submissions()) : List.of(paths);
+        Term term = Term.read(termFile, KNOWN);
+        Optional<Roster> roster = Optional.of(Roster.read(rosterFile));
+        Earlier earlier = new Earlier(Store.learners(out), Learners.in(out));
+        GradeInput input = GradeInput.of(given, Intakes.of(given, List.of(TREE), KNOWN, earlier), earlier, roster);
+        GradeClass group =
+                GradeClass.read(out, input.people(earlier.keys(), roster), List.of(TREE), term, BOOK, RUBRIC);
+        try (Store store = Store.open(out)) {
+            store.keep(Learners.FILE, input.learners().json());
+            group.record(input.intakes().learners(), out, store);
+            FormatOption.Chosen formats = new FormatOption.Chosen(
+                    Formats.names().stream()
+                            .flatMap(name -> Formats.named(name).stream())
+                            .toList(),
+                    GradebookFormat.all());
+            written = new GradeOutputs(out, store, BOOK, formats, RUBRIC, group)
+                    .write(store.settle(judge(input.intakes().learners(), group, store)), List.of());
+        }
+        for (ClassRecords each : input.classes()) {
+            said = new GradeRelease(each, written.grades())
+                    .release(term, term.assignments())
+                    .plainText();
+        }
+        return written.grades().results().stream()
+                .map(each -> Score.of(each).shortly())
+                .toList();
+    }
+
+    private static List<AttemptResult> judge(List<Intake> intakes, GradeClass group, Store store) throws IOException {
+        Results results = new Results(BOOK, new Handmade("", TREE).done().engine(), Clock.systemUTC());
+        List<Paper> replaced = group.replaced(intakes, 1, BOOK);
+        Roll roll =
+                Roll.of(intakes, List.of(LessonId.of(TREE)), 1, BOOK, results).and(replaced);
+        List<AttemptResult> all = new ArrayList<>(roll.unjudged());
+        for (Paper paper : roll.papers()) {
+            Handmade result = new Handmade(paper.learner(), TREE)
+                    .submitted(paper.sha256())
+                    .attempt(UUID.randomUUID());
+            int passes = Integer.parseInt(paper.text().substring(3, 4));
+            IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
+            IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
+            all.add(result.done());
+        }
+        for (AttemptResult each : all) {
+            store.keep(each, quorumbook.repl.grading.store.Evidence.none(""));
+        }
+        return new GradeJudging.Judged(all, Spent.nothing(), Optional.empty())
+                .without(replaced)
+                .results();
+    }
+}
