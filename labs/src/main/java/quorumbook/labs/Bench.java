@@ -45,6 +45,7 @@ public final class Bench implements AutoCloseable {
     private volatile Optional<Shelf> shelf = Optional.empty();
     private volatile Progress progress = Progress.silent();
     private volatile boolean lateWork;
+    private volatile boolean reusable = true;
     private volatile BooleanSupplier cancelled = () -> false;
     private volatile Optional<Bench> clientOwner = Optional.empty();
     private Optional<ZooKeeper> zooKeeper = Optional.empty();
@@ -130,6 +131,15 @@ public final class Bench implements AutoCloseable {
     /** Whether that was said. */
     public boolean hasLateWork() {
         return lateWork;
+    }
+
+    /** Gives the next attempt new servers. Call it before a change to a server's files that the history does not show. */
+    public void forbidClusterReuse() {
+        reusable = false;
+    }
+
+    public boolean allowsClusterReuse() {
+        return reusable;
     }
 
     /** Keeps something that runs while the learner works, and closes it when the attempt ends. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.EditableSettings;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
@@ -29,6 +30,11 @@ public interface Lab {
     /** What has to be done to servers in this exercise: where it cannot be, the exercise does not begin. */
     default Set<Capability> demands() {
         return Set.of();
+    }
+
+    /** What {@code /config} may change in this exercise, at the prompt and in a submission. */
+    default EditableSettings editableSettings() {
+        return EditableSettings.NONE;
     }
 
     /** The values of the attempt with that seed. */

@@ -140,6 +140,16 @@ public interface Cluster extends Rival.Running {
     /** The node's configuration file, as written. */
     String configuration(NodeId node);
 
+    /** The node's configuration file as it was when the cluster was created. */
+    default String originalConfiguration(NodeId node) {
+        return configuration(node);
+    }
+
+    /** Replaces the node's configuration file. The server reads it at its next start. */
+    default Proof configure(NodeId node, String text) {
+        throw new ClusterException("The runtime " + runtime() + " cannot change configuration files.");
+    }
+
     /** Ends every server and removes every trace. Never throws for a server that is gone already. */
     @Override
     void close();

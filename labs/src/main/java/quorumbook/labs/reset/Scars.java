@@ -33,6 +33,7 @@ final class Scars {
     /** The first that is known, if any: a clause without full stop. */
     static Optional<String> first(Bench bench) {
         return inborn(bench.cluster().spec())
+                .or(() -> changedFiles(bench))
                 .or(() -> unproved(bench.history()))
                 .or(() -> lasting(bench.history(), Scars::isTemporary))
                 .or(() -> down(bench, node -> false));
@@ -44,9 +45,14 @@ final class Scars {
      */
     static Optional<String> beyondEndedBrokers(Bench bench) {
         return unproved(bench.history())
+                .or(() -> changedFiles(bench))
                 .or(() -> lasting(
                         bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(Verb.of(proof))))
                 .or(() -> down(bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
+    }
+
+    private static Optional<String> changedFiles(Bench bench) {
+        return bench.allowsClusterReuse() ? Optional.empty() : Optional.of("a server's files were changed");
     }
 
     private static boolean isTemporary(Proof proof) {

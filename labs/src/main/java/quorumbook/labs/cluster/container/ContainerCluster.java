@@ -250,7 +250,20 @@ final class ContainerCluster implements Cluster {
 
     @Override
     public String configuration(NodeId id) {
+        return node(id).configuration();
+    }
+
+    @Override
+    public String originalConfiguration(NodeId id) {
         return node(id).recipe().files().text();
+    }
+
+    @Override
+    public Proof configure(NodeId id, String text) {
+        return verb("configured", id, any -> {}, node -> {
+            node.configure(text);
+            return List.of(node.recipe().files().name() + " was written");
+        });
     }
 
     @Override

@@ -16,6 +16,7 @@ import com.github.dockerjava.api.model.VolumesFrom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,6 +138,17 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
     /** A file of the data folder, whether or not the container runs. */
     Optional<byte[]> dataFile(String path) {
         return contents().file(recipe.place().data() + "/" + path);
+    }
+
+    String configuration() {
+        return contents()
+                .file(recipe.configurationFile())
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElseThrow(() -> new ClusterException("Cannot read the configuration of " + id() + "."));
+    }
+
+    void configure(String text) {
+        put(Map.of(recipe.configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
     }
 
     List<String> log(int lines) {

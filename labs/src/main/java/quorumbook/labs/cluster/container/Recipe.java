@@ -68,6 +68,10 @@ record Recipe(
         return Place.of(node.software());
     }
 
+    String configurationFile() {
+        return Place.CONFIG + "/" + files.name();
+    }
+
     /** Whom to run as; empty: whom the image says. Only root may write to a fresh volume, which an archive's is. */
     Optional<String> user() {
         return archive instanceof Archive.Write ? Optional.of("0:0") : place().user();
@@ -80,14 +84,14 @@ record Recipe(
         arguments.addAll(JvmFlags.properties(node.software(), Place.CONFIG + "/" + files.logName()));
         arguments.addAll(files.jvmOptions());
         arguments.addAll(List.of("-cp", place().libraries(), JvmFlags.mainClass(node.software())));
-        arguments.add(Place.CONFIG + "/" + files.name());
+        arguments.add(configurationFile());
         return arguments;
     }
 
     /** Every file that is there before the first start, by absolute path. */
     Map<String, byte[]> allFiles() {
         Map<String, byte[]> all = new HashMap<>(dataFiles(files));
-        all.put(Place.CONFIG + "/" + files.name(), files.text().getBytes(UTF_8));
+        all.put(configurationFile(), files.text().getBytes(UTF_8));
         all.put(Place.CONFIG + "/" + files.logName(), files.logText().getBytes(UTF_8));
         return all;
     }

@@ -121,8 +121,14 @@ final class ClusterGround {
                 new Layout("./" + DATA, Node.serverLog(), node.ports().address(), seen(node)));
     }
 
-    String configuration(Node node) {
-        return files(node).text();
+    String configuration(Node node) throws IOException {
+        return spec instanceof HandInstalled ? files(node).text() : Files.readString(configurationFile(node));
+    }
+
+    Path configurationFile(Node node) {
+        return spec instanceof HandInstalled theirs
+                ? theirs.configuration(node.id())
+                : folder.resolve(node.id().toString()).resolve(files(node).name());
     }
 
     private Map<NodeId, Address> seen(Node viewer) {

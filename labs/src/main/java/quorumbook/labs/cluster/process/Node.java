@@ -177,7 +177,7 @@ final class Node {
     /** Empties the data folder, but for what {@code files} lays there before a first start. */
     List<String> wipe(NodeFiles files) throws IOException {
         disk.wipe();
-        lay(files);
+        disk.lay(files);
         return List.of(disk.emptiness(files));
     }
 

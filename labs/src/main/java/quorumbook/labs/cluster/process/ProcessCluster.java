@@ -240,7 +240,24 @@ final class ProcessCluster implements Cluster {
 
     @Override
     public String configuration(NodeId id) {
-        return ground.configuration(node(id));
+        try {
+            return ground.configuration(node(id));
+        } catch (IOException e) {
+            throw new ClusterException("Cannot read the configuration of " + id + " (" + e.getMessage() + ").", e);
+        }
+    }
+
+    @Override
+    public String originalConfiguration(NodeId id) {
+        return ground.files(node(id)).text();
+    }
+
+    @Override
+    public Proof configure(NodeId id, String text) {
+        return verb("configured", id, any -> {}, node -> {
+            Path file = Files.writeString(ground.configurationFile(node), text);
+            return List.of(file.getFileName() + " was written");
+        });
     }
 
     @Override

@@ -62,6 +62,8 @@ public enum Command {
             Scope.EVERYWHERE,
             Kind.SERVER_CONTROL),
     LOGS("/logs NODE [LINES]", "show a server's log or a worker's output", Group.SERVERS, Scope.EVERYWHERE),
+    /** Its handler saves a change itself, with placeholders for this cluster's addresses. */
+    CONFIG("/config NODE [KEY=VALUE…]", "show or change a server's settings", Group.SERVERS, Scope.EVERYWHERE),
     PROGRESS("/progress", "show your checks and hints for each exercise", Group.HANDING_IN, Scope.PROMPT),
     VARS("/vars", "show the given values and your Java variables", Group.CODE, Scope.PROMPT),
     LIST("/list", "show the Java that you have defined", Group.CODE, Scope.PROMPT),
@@ -184,7 +186,7 @@ public enum Command {
     private int generation() {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;
-            case DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
+            case CONFIG, DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

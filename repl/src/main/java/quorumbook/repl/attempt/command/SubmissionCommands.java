@@ -28,6 +28,7 @@ public record SubmissionCommands(AttemptSession session) implements CommandSet {
             Map.entry(Command.REJOIN, new NodeCommand(Command.REJOIN)),
             Map.entry(Command.WIPE, new NodeCommand(Command.WIPE)),
             Map.entry(Command.LOGS, new LogsCommand()),
+            Map.entry(Command.CONFIG, new ConfigCommand()),
             Map.entry(Command.JAVA, new JavaCommand()),
             Map.entry(Command.HELP, new HelpCommand()),
             Map.entry(Command.EXIT, (any, words) -> Reply.leave(Page.of(Span.plain("Goodbye.")))));

@@ -13,7 +13,8 @@ import quorumbook.repl.attempt.command.SubmissionCommands;
 class CommandScopeTest extends AtThePrompt {
     private static final List<String> SAVED =
             List.of("predict await start stop kill restart pause resume isolate rejoin wipe java".split(" "));
-    private static final List<String> ALSO_IN_A_SUBMISSION = List.of("check", "cluster", "logs", "help", "exit");
+    private static final List<String> ALSO_IN_A_SUBMISSION =
+            List.of("check", "cluster", "logs", "config", "help", "exit");
     private static final List<String> NOT_IN_THE_PLAYGROUND =
             List.of("check hint answer predict watch save submit skip next task restore core".split(" "));
 

@@ -1,0 +1,78 @@
+package quorumbook.labs.cluster;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The allow list of {@code /config}. Servers run outside the sandbox, so a submission must not make one load a class, use an
+ * address that is not the lab's, or touch a file outside its data folder.
+ *
+ * @param patterns a regular expression for each key's value, in which addresses and folders are placeholders
+ */
+public record EditableSettings(Map<String, String> patterns) {
+    private static final String FLAG = "true|false";
+    private static final String NUMBER = "\\d{1,9}";
+    private static final String LIMIT = "-1|\\d{1,15}";
+
+    /** Their defaults use all network interfaces, or the machine's host name. */
+    private static final Set<String> REQUIRED = Set.of("listeners", "advertised.listeners");
+
+    public static final EditableSettings NONE = new EditableSettings(Map.of());
+
+    public static final EditableSettings ZOOKEEPER = NONE.with(
+                    "server.N", "\\{zk\\d}(:participant|:observer)?(;\\{zk\\d\\.client})?")
+            .with("peerType", "participant|observer")
+            .with("dataLogDir", "\\{data}(/[\\w-]{1,40})?/?")
+            // A leader with a tick of a few milliseconds keeps a processor busy.
+            .with("tickTime", "[1-9]\\d{2,3}")
+            .with("initLimit", "[1-9]\\d{0,2}")
+            .with("syncLimit", "[1-9]\\d{0,2}")
+            .with("maxClientCnxns", NUMBER)
+            .with("minSessionTimeout", NUMBER)
+            .with("maxSessionTimeout", NUMBER);
+
+    public static final EditableSettings KAFKA = NONE.with(
+                    "advertised.listeners", "CLIENT://(127\\.0\\.0\\.1|localhost):\\{kafka\\d\\.port}")
+            .with("auto.create.topics.enable", FLAG)
+            .with("unclean.leader.election.enable", FLAG)
+            .with("default.replication.factor", "[1-9]")
+            .with("min.insync.replicas", "[1-9]")
+            .with("num.partitions", "[1-9]\\d?")
+            .with("message.max.bytes", NUMBER)
+            .with("log.retention.ms", LIMIT)
+            .with("log.retention.bytes", LIMIT);
+
+    public EditableSettings {
+        patterns = Map.copyOf(patterns);
+    }
+
+    /** Also allows that key, with the values that match the regular expression. */
+    public EditableSettings with(String key, String valuePattern) {
+        Map<String, String> all = new HashMap<>(patterns);
+        all.put(key, valuePattern);
+        return new EditableSettings(all);
+    }
+
+    public List<String> keys() {
+        return patterns.keySet().stream().sorted().toList();
+    }
+
+    public boolean lists(String key) {
+        return patterns.containsKey(listedAs(key));
+    }
+
+    public boolean allows(String key, String value) {
+        String pattern = patterns.get(listedAs(key));
+        return pattern != null && value.matches(pattern);
+    }
+
+    public boolean allowsRemoving(String key) {
+        return lists(key) && !REQUIRED.contains(key);
+    }
+
+    private static String listedAs(String key) {
+        return key.matches("server\\.\\d{1,3}") ? "server.N" : key;
+    }
+}

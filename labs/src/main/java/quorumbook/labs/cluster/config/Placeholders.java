@@ -1,0 +1,133 @@
+package quorumbook.labs.cluster.config;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+
+/**
+ * Translates between the addresses and folders in one node's configuration file and names that mean the same on every cluster:
+ * {@code {zk3}} (host, quorum port and election port), {@code {zk3.client}}, {@code {kafka1.port}} and {@code {data}}. A
+ * submission is graded on other ports, and perhaps in another runtime.
+ */
+public final class Placeholders {
+    private static final String DATA = "{data}";
+    private static final String ADVERTISED = "advertised.listeners";
+    private static final Pattern SERVER = Pattern.compile("([^:;]+:\\d+:\\d+|\\{zk\\d+})(:\\w+)?(?:;(.+))?");
+    private static final Pattern CLIENT_PORT = Pattern.compile("CLIENT://[^,]*:(\\d+)");
+
+    /** What each placeholder stands for in this node's file. */
+    private final Map<String, String> values = new TreeMap<>();
+
+    /** The placeholder of each quorum address in any file. As processes, each server reaches a peer through its own relay. */
+    private final Map<String, String> peers = new HashMap<>();
+
+    /** Only containers have this listener, so a portable value leaves it out. */
+    private final Optional<String> brokersListener;
+
+    /** @param originals the file of each node, before any change */
+    Placeholders(Map<NodeId, ConfigFile> originals, NodeId node) {
+        ConfigFile own = Objects.requireNonNull(originals.get(node));
+        originals.forEach(this::learn);
+        // Last, so that this node's view of its peers counts.
+        learn(node, own);
+        own.get("dataDir").or(() -> own.get("log.dirs")).ifPresent(folder -> values.put(DATA, folder));
+        brokersListener = Stream.of(own.get(ADVERTISED).orElse("").split(","))
+                .filter(listener -> listener.startsWith("BROKERS://"))
+                .findFirst();
+    }
+
+    public static Placeholders of(Cluster cluster, NodeId node) {
+        Map<NodeId, ConfigFile> originals = new TreeMap<>();
+        cluster.spec()
+                .nodes()
+                .forEach(each -> originals.put(each.id(), new ConfigFile(cluster.originalConfiguration(each.id()))));
+        return new Placeholders(originals, cluster.spec().node(node).id());
+    }
+
+    private void learn(NodeId owner, ConfigFile file) {
+        file.settings().forEach((key, value) -> {
+            Matcher server = SERVER.matcher(value);
+            if (key.startsWith("server.") && server.matches()) {
+                String peer = "{zk" + key.substring("server.".length()) + "}";
+                peers.put(server.group(1), peer);
+                values.put(peer, server.group(1));
+                Optional.ofNullable(server.group(3)).ifPresent(client -> values.put(clientOf(peer), client));
+            }
+        });
+        Matcher port = CLIENT_PORT.matcher(file.get(ADVERTISED).orElse(""));
+        if (port.find()) {
+            values.put("{" + owner + ".port}", port.group(1));
+        }
+    }
+
+    /** The value with placeholders for the lab's addresses and folders. Anything else stays as it is. */
+    public String portable(String key, String value) {
+        if (key.startsWith("server.")) {
+            return portableServer(value);
+        }
+        if (key.equals(ADVERTISED)) {
+            return Stream.of(value.split(",", -1))
+                    .filter(listener -> !brokersListener.equals(Optional.of(listener)))
+                    .map(this::portableListener)
+                    .collect(Collectors.joining(","));
+        }
+        String data = values.getOrDefault(DATA, DATA);
+        return (value + "/").startsWith(data + "/") ? DATA + value.substring(data.length()) : value;
+    }
+
+    private String portableServer(String value) {
+        Matcher server = SERVER.matcher(value.replace("localhost:", "127.0.0.1:"));
+        if (!server.matches()) {
+            return value;
+        }
+        String peer = peers.getOrDefault(server.group(1), server.group(1));
+        String ownClient = values.get(clientOf(peer));
+        if (ownClient == null) {
+            return value;
+        }
+        String client = Optional.ofNullable(server.group(3))
+                .map(typed -> ";" + (port(typed).equals(port(ownClient)) ? clientOf(peer) : typed))
+                .orElse("");
+        return peer + Objects.requireNonNullElse(server.group(2), "") + client;
+    }
+
+    private String portableListener(String listener) {
+        return values.entrySet().stream()
+                .filter(entry ->
+                        entry.getKey().endsWith(".port}") && entry.getValue().equals(port(listener)))
+                .map(entry -> listener.substring(0, listener.lastIndexOf(':') + 1) + entry.getKey())
+                .findFirst()
+                .orElse(listener);
+    }
+
+    /** The value as this node's file needs it. */
+    public String resolve(String key, String portable) {
+        String value = portable;
+        for (Map.Entry<String, String> placeholder : values.entrySet()) {
+            value = value.replace(placeholder.getKey(), placeholder.getValue());
+        }
+        boolean lacksBrokers = key.equals(ADVERTISED) && value.contains("CLIENT://") && !value.contains("BROKERS://");
+        return lacksBrokers && brokersListener.isPresent() ? value + "," + brokersListener.get() : value;
+    }
+
+    /** Whether the files have different addresses for the same ZooKeeper server. */
+    public boolean hasRelays() {
+        return peers.values().stream().distinct().count() < peers.size();
+    }
+
+    private static String clientOf(String peer) {
+        return peer.replace("}", ".client}");
+    }
+
+    private static String port(String address) {
+        return address.substring(address.lastIndexOf(':') + 1);
+    }
+}

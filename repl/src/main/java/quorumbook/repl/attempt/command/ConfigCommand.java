@@ -1,0 +1,99 @@
+package quorumbook.repl.attempt.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.HandInstalled;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.config.ConfigFile;
+import quorumbook.labs.cluster.config.Placeholders;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellWords;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+
+/** Shows or changes a server's configuration file. */
+final class ConfigCommand implements CommandHandler<AttemptSession> {
+    @Override
+    public List<String> choices(AttemptSession session, Words before) {
+        return before.isEmpty() ? Nodes.names(session) : List.of(ConfigEdit.UNSET);
+    }
+
+    @Override
+    public Reply run(AttemptSession session, Words words) throws InterruptedException {
+        Pipeline line = Pipeline.parse("/config " + words.text(), UnaryOperator.identity());
+        List<String> arguments = ShellWords.of(line.command());
+        Cluster cluster = session.attempt().cluster();
+        if (arguments.size() < 2) {
+            return Reply.refused(Message.of(
+                    "Which server? /config {0} shows its settings.",
+                    cluster.spec().nodes().get(0).id()));
+        }
+        NodeId node = Nodes.named(cluster, arguments.get(1));
+        Placeholders placeholders = Placeholders.of(cluster, node);
+        if (arguments.size() == 2) {
+            session.interpreters()
+                    .print(line, () -> cluster.configuration(node).lines().toList());
+            boolean relayed = node.kind() == NodeId.Kind.ZK
+                    && !(cluster.spec() instanceof HandInstalled)
+                    && placeholders.hasRelays();
+            return Reply.done(
+                    relayed
+                            ? Page.of(
+                                    Span.faint(
+                                            "In this lab each server reaches its peers through its own proxies, so the quorum and election ports differ between the files."))
+                            : Page.empty());
+        }
+        List<ConfigEdit> edits = ConfigEdit.parse(arguments.subList(2, arguments.size())).stream()
+                .map(edit -> edit.portable(placeholders))
+                .toList();
+        // The prompt applies the allow list too, so that what passes there also passes when it is graded.
+        Optional<String> refusal = edits.stream()
+                .filter(any -> session.hasExercise())
+                .flatMap(edit -> edit.refusal(session.lab().editableSettings()).stream())
+                .findFirst();
+        return refusal.isPresent() ? Reply.refused(refusal.get()) : change(session, node, edits, placeholders);
+    }
+
+    private static Reply change(AttemptSession session, NodeId node, List<ConfigEdit> edits, Placeholders placeholders)
+            throws InterruptedException {
+        Cluster cluster = session.attempt().cluster();
+        ConfigFile file = new ConfigFile(cluster.configuration(node));
+        List<String> diff = new ArrayList<>();
+        for (ConfigEdit edit : edits) {
+            String key = edit.key();
+            Optional<String> before = file.get(key);
+            Optional<String> after = edit.value().map(value -> placeholders.resolve(key, value));
+            if (before.isEmpty() && after.isEmpty()) {
+                return Reply.refused(Message.of(
+                        "{0} has no setting {1}, so nothing was changed. /config {0} shows its settings.", node, key));
+            }
+            before.ifPresent(value -> diff.add("- " + key + "=" + value));
+            after.ifPresent(value -> diff.add("+ " + key + "=" + value));
+            file = after.isPresent() ? file.with(key, after.get()) : file.without(key);
+        }
+        Proof written = cluster.configure(node, file.text());
+        session.recordInput(
+                Stream.concat(Stream.of("/config " + node), edits.stream().map(ConfigEdit::argument))
+                        .collect(Collectors.joining(" ")));
+        session.attempt().done(new Proof(node, written.verb(), written.at(), diff));
+        boolean isDown = List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(node));
+        return Reply.done(Page.writing()
+                .verbatim(Tone.PLAIN, String.join("\n", diff))
+                .done()
+                .then(Page.of(Span.faint(Message.of(
+                        isDown
+                                ? "The change takes effect with /start {0}."
+                                : "The change takes effect with /restart {0}.",
+                        node)))));
+    }
+}
