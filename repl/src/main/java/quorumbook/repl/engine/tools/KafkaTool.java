@@ -115,12 +115,13 @@ record KafkaTool(String name, String mainClass, String address) {
     List<String> endingByItself(List<String> arguments) {
         boolean readsForEver = List.of("kafka-console-consumer", "kafka-console-share-consumer")
                         .contains(name)
-                && arguments.stream()
-                        .noneMatch(each -> each.startsWith("--max-messages") || each.startsWith("--timeout-ms"));
+                && arguments.stream().noneMatch(each -> each.startsWith("--timeout-ms"));
         if (!readsForEver) {
             return arguments;
         }
-        return Stream.concat(Stream.of("--timeout-ms", "5000"), arguments.stream())
+        // One that counts its records usually gets them, and waits longer. On a blocked partition it never does.
+        boolean counts = arguments.stream().anyMatch(each -> each.startsWith("--max-messages"));
+        return Stream.concat(Stream.of("--timeout-ms", counts ? "15000" : "5000"), arguments.stream())
                 .toList();
     }
 

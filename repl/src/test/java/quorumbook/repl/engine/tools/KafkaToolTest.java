@@ -48,7 +48,7 @@ class KafkaToolTest {
         assertThat(consumer.endingByItself(List.of("--topic", "t")))
                 .containsExactly("--timeout-ms", "5000", "--topic", "t");
         assertThat(consumer.endingByItself(List.of("--topic", "t", "--max-messages=2")))
-                .containsExactly("--topic", "t", "--max-messages=2");
+                .containsExactly("--timeout-ms", "15000", "--topic", "t", "--max-messages=2");
         assertThat(KafkaTool.named("kafka-topics").orElseThrow().endingByItself(List.of("--list")))
                 .containsExactly("--list");
     }
