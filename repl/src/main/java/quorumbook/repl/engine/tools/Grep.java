@@ -16,7 +16,7 @@ import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 import quorumbook.repl.input.Pipeline;
 
-/** {@code grep [-c] [-i] [-v] [-w] [-E|-F] [-e] PATTERN}, with Java's regular expressions underneath. */
+/** {@code grep [-c] [-i] [-v] [-w] [-A|-B|-C N] [-E|-F] [-e] PATTERN}, with Java's regular expressions underneath. */
 final class Grep implements LineFilter {
     /** In grep's basic syntax these are operators only after a backslash, which is the reverse of Java's rule. */
     private static final Pattern REVERSED = Pattern.compile("\\\\([|+?(){}])|\\\\.|([|+?(){}])");
@@ -29,16 +29,27 @@ final class Grep implements LineFilter {
     private final Pattern pattern;
     private final CommandLine options;
     private final Optional<Count> count;
+    private final GrepContext context;
     private long stepsLeft = 10_000_000;
 
     private Grep(Pattern pattern, CommandLine options) {
         this.pattern = pattern;
         this.options = options;
         this.count = options.hasOption("c") ? Optional.of(new Count()) : Optional.empty();
+        this.context = new GrepContext(contextLines(options, "B"), contextLines(options, "A"));
+    }
+
+    private static int contextLines(CommandLine options, String side) {
+        String lines = options.getOptionValue(side, options.getOptionValue("C", "0"));
+        if (!lines.matches("\\d{1,3}")) {
+            throw new IllegalArgumentException("grep -A, -B and -C take a number of lines up to 999.");
+        }
+        return Integer.parseInt(lines);
     }
 
     static Grep of(List<String> arguments) {
-        Options known = new Options().addOption("e", true, "");
+        Options known = new Options();
+        List.of("e", "A", "B", "C").forEach(option -> known.addOption(option, true, ""));
         List.of("c", "i", "v", "w", "E", "F").forEach(flag -> known.addOption(flag, false, ""));
         try {
             CommandLine options = new DefaultParser().parse(known, arguments.toArray(String[]::new));
@@ -51,7 +62,7 @@ final class Grep implements LineFilter {
             String whole = options.hasOption("w") ? "(?<!\\w)(?:" + any + ")(?!\\w)" : any;
             return new Grep(Pattern.compile(whole, options.hasOption("i") ? Pattern.CASE_INSENSITIVE : 0), options);
         } catch (ParseException e) {
-            throw Pipeline.unsupported("grep has only the options -c -e -i -v -w -E -F here");
+            throw Pipeline.unsupported("grep has only the options -c -e -i -v -w -A -B -C -E -F here");
         } catch (PatternSyntaxException e) {
             throw Pipeline.unsupported("grep cannot read its pattern (%s)".formatted(e.getDescription()));
         }
@@ -80,7 +91,9 @@ final class Grep implements LineFilter {
     public void accept(String line, Consumer<String> next) {
         stepsLeft += STEPS_PER_CHARACTER * line.length();
         if (matches(line) != options.hasOption("v")) {
-            count.ifPresentOrElse(counter -> counter.accept(line, next), () -> next.accept(line));
+            count.ifPresentOrElse(counter -> counter.accept(line, next), () -> context.match(line, next));
+        } else {
+            context.other(line, next);
         }
     }
 

@@ -49,6 +49,9 @@ class PipesTest {
             |grep -i -v pe           ~ apple plum
             | grep 'ar\\|um'         ~ Pear plum
             | grep -E 'ar|um' | head -1 ~ Pear
+            | grep -A1 apple         ~ apple Pear
+            | grep -B 1 plum         ~ Pear plum
+            | grep -C 5 p            ~ apple Pear plum
             | grep -c p              ~ 2
             | head -n 2              ~ apple Pear
             | tail -1                ~ plum
