@@ -149,11 +149,12 @@ public final class Bench implements AutoCloseable {
 
     /** The last of that type that was passed to {@link #runInBackground}. */
     public <T> T background(Class<T> type) {
-        return background.stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .findFirst()
+        return findBackground(type)
                 .orElseThrow(() -> new IllegalStateException("no " + type.getSimpleName() + " was started in setUp"));
+    }
+
+    public <T> Optional<T> findBackground(Class<T> type) {
+        return background.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Ends the background work. */

@@ -115,6 +115,12 @@ public final class TopicProbe {
         return config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).value();
     }
 
+    /** The offset of the first entry that each partition still has. */
+    public static Map<TopicPartition, Long> starts(Admin admin, Event.TopicSeen topic)
+            throws ExecutionException, InterruptedException {
+        return offsets(admin, topic, OffsetSpec.earliest());
+    }
+
     /** The offset after the last entry of each partition. */
     public static Map<TopicPartition, Long> ends(Admin admin, Event.TopicSeen topic)
             throws ExecutionException, InterruptedException {

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
+import quorumbook.labs.kit.Drill;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
@@ -23,6 +24,10 @@ public final class Submission {
     /** A shorter value may mean something else. */
     private static final int SHORTEST = 4;
 
+    /** Begins the line with which an answer to a drill names the cause that it repairs. */
+    public static final String CAUSE = "// cause:";
+
+    private static final long SEED_OF_ANSWERS = 4711;
     private static final String DRAW = ", answered for draw ";
     private static final Pattern HEADER = Pattern.compile("// (\\S+)" + DRAW + "(\\d{1,10})(\\R(?s:.*))?");
 
@@ -44,7 +49,21 @@ public final class Submission {
         boolean says = lab.isForOneDraw()
                 && header.matches()
                 && header.group(1).equals(lab.id().toString());
-        return says ? OptionalLong.of(Long.parseLong(header.group(2))) : OptionalLong.empty();
+        return says ? OptionalLong.of(Long.parseLong(header.group(2))) : drawOfCause(lab, submission);
+    }
+
+    /** An author's answer to a drill names its cause instead of a seed. */
+    private static OptionalLong drawOfCause(Lab lab, String submission) {
+        if (!(lab instanceof Drill drill)) {
+            return OptionalLong.empty();
+        }
+        return InputReader.withoutMark(submission)
+                .lines()
+                .filter(line -> line.startsWith(CAUSE))
+                .map(line -> line.substring(CAUSE.length()).strip())
+                .filter(drill.causes().ids()::contains)
+                .mapToLong(cause -> drill.causes().seedFor(cause, SEED_OF_ANSWERS))
+                .findFirst();
     }
 
     /** What one types in a shell to have the file judged as a teacher would. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.kit.Drill;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonException;
@@ -135,7 +136,15 @@ public final class Book {
 
     /** The model answer, if answers are installed and the syllabus allows them. */
     public Optional<String> answer(LessonId id) {
-        return syllabus.showsAnswers() ? read(answers(id).resolve(id + "/answer.jsh")) : Optional.empty();
+        return answer(id, 0);
+    }
+
+    /** The model answer for the attempt with that seed: a drill has one for each cause. */
+    public Optional<String> answer(LessonId id, long seed) {
+        String name = lab(id).orElse(null) instanceof Drill drill
+                ? drill.answerName("answer", drill.causes().drawnBy(seed))
+                : "answer";
+        return syllabus.showsAnswers() ? read(answers(id).resolve(id + "/" + name + ".jsh")) : Optional.empty();
     }
 
     /** What {@code /edit} shows before the learner has written anything. */

@@ -5,6 +5,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
@@ -159,7 +160,9 @@ public final class LessonNavigator {
 
     /** Starts it again with new values, and returns the step with those. */
     public Page retry() {
-        return restart(seeds.getAsLong());
+        long seed = seeds.getAsLong();
+        return restart(
+                current.session().lab() instanceof Drill drill ? drill.causes().seedAfter(current.seed(), seed) : seed);
     }
 
     private Page restart(long seed) {

@@ -99,7 +99,7 @@ final class ContainerCluster implements Cluster {
         conditions.wantUp(node);
         // A new start is a new network namespace, perhaps a new address: what was cut must be cut again.
         ground.restore(node.id());
-        return witness.running(node, "started");
+        return witness.started(node);
     }
 
     @Override

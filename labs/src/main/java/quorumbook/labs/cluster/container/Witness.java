@@ -27,6 +27,16 @@ record Witness(Networks networks, Clock clock) {
         return List.of("container " + node.name() + " runs as process " + state.getPidLong());
     }
 
+    /** A server with a bad configuration may have exited again before the first look. */
+    List<String> started(ContainerNode node) {
+        ContainerState state = see(
+                node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
+        return List.of(
+                Boolean.TRUE.equals(state.getRunning())
+                        ? "container " + node.name() + " runs as process " + state.getPidLong()
+                        : "container " + node.name() + " ran, and has exited with code " + state.getExitCodeLong());
+    }
+
     List<String> ended(ContainerNode node, String verb) {
         ContainerState state = see(node, verb, seen -> !Boolean.TRUE.equals(seen.getRunning()));
         long code = Optional.ofNullable(state.getExitCodeLong()).orElse(-1L);

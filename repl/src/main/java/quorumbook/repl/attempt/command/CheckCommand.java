@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.function.Function;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.Drill;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.page.timeline.Moment;
 import quorumbook.repl.page.timeline.Timeline;
 
@@ -24,7 +26,19 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                 ? Verdicts.page(report, moments(session, report))
                 : Verdicts.brief(report, moments(session, report));
         page = Measurements.of(session.lab(), report).then(page);
-        return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page) : Reply.failed(page);
+        return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
+    }
+
+    private static Page debrief(AttemptSession session) {
+        if (!(session.lab() instanceof Drill drill)) {
+            return Page.empty();
+        }
+        return Page.writing()
+                .gap()
+                .line(Span.strong("What happened"))
+                .markdown(drill.debrief(drill.causes().drawnBy(session.given().seed())))
+                .line(Span.faint("/retry gives you the same symptom with another cause."))
+                .done();
     }
 
     /** Whether these arguments show the last report again, instead of checking. */

@@ -2,58 +2,70 @@ package quorumbook.repl.attempt.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 
-/** Shows the end of a server log, or the output of a worker. */
+/** Shows the log of a server, a drill's application or a worker, or sends it through filters such as {@code grep}. */
 final class LogsCommand implements CommandHandler<AttemptSession> {
-
     private static final int USUAL = 20;
+    private static final int SEARCHED = 20_000;
 
     @Override
     public List<String> choices(AttemptSession session, Words before) {
         return before.isEmpty()
-                ? Stream.concat(Nodes.names(session).stream(), WorkerOutput.names(session).stream())
+                ? Stream.concat(
+                                ApplicationControl.namesWithServers(session).stream(),
+                                WorkerOutput.names(session).stream())
                         .toList()
                 : List.of();
     }
 
     @Override
     public Reply run(AttemptSession session, Words typed) throws Exception {
-        Words words = WorkerOutput.withJoinedName(session, typed);
+        Pipeline line = Pipeline.parse("/logs " + typed.text(), UnaryOperator.identity());
+        Words words = WorkerOutput.withJoinedName(session, new Words(new Words(line.command()).rest()));
         if (!words.rest().matches("[1-9]\\d{0,5}|")) {
             return Reply.refused(Message.of(
                     "'{0}' is not a number of lines; /logs {1} 100 shows the last 100.", words.rest(), words.first()));
         }
-        Optional<List<String>> output = WorkerOutput.lines(session, words.first());
-        if (output.isPresent()) {
-            int size = output.get().size();
-            return shown(
-                    words.first(),
-                    output.get()
-                            .subList(
-                                    words.rest().isEmpty() ? 0 : Math.max(0, size - Integer.parseInt(words.rest())),
-                                    size));
-        }
-        Cluster cluster = session.attempt().cluster();
+        List<String> logs = choices(session, new Words(""));
         if (!WorkerOutput.names(session).isEmpty()
+                && !logs.contains(words.first())
                 && NodeId.parse(words.first()).isEmpty()) {
-            return Reply.refused(Message.of("Which log? There are: {0}.", choices(session, new Words(""))));
+            return Reply.refused(Message.of("Which log? There are: {0}.", logs));
         }
         if (words.isEmpty()) {
             return Reply.refused(Message.of(
                     "Which server? /logs {0} shows its last lines.",
-                    cluster.spec().nodes().get(0).id()));
+                    session.attempt().cluster().spec().nodes().get(0).id()));
         }
-        NodeId node = Nodes.named(cluster, words.first());
-        int lines = words.rest().isEmpty() ? USUAL : Integer.parseInt(words.rest());
-        return shown(node.toString(), cluster.serverLog(node, lines));
+        if (line.filters().isEmpty() && line.outputFile().isEmpty()) {
+            return shown(words.first(), read(session, words, USUAL));
+        }
+        session.interpreters().print(line, () -> read(session, words, SEARCHED));
+        return Reply.done(Page.empty());
+    }
+
+    private static List<String> read(AttemptSession session, Words words, int defaultLines)
+            throws InterruptedException {
+        int lines = words.rest().isEmpty() ? defaultLines : Integer.parseInt(words.rest());
+        Optional<List<String>> output = WorkerOutput.lines(session, words.first());
+        if (output.isPresent()) {
+            int size = output.get().size();
+            return output.get().subList(words.rest().isEmpty() ? 0 : Math.max(0, size - lines), size);
+        }
+        Cluster cluster = session.attempt().cluster();
+        return ApplicationControl.named(session, words.first())
+                .map(application -> application.log().last(lines))
+                .orElseGet(() -> cluster.serverLog(Nodes.named(cluster, words.first()), lines));
     }
 
     private static Reply shown(String name, List<String> log) {

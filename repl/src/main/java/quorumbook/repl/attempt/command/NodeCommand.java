@@ -1,10 +1,12 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.kit.Application;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
@@ -15,7 +17,7 @@ import quorumbook.repl.page.Span;
 record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
     @Override
     public List<String> choices(AttemptSession session, Words before) {
-        return Nodes.names(session).stream()
+        return ApplicationControl.namesWithServers(session).stream()
                 .filter(node -> !before.all().contains(node))
                 .toList();
     }
@@ -30,11 +32,18 @@ record NodeCommand(Command command) implements CommandHandler<AttemptSession> {
                     command.word(), cluster.spec().nodes().get(0).id()));
         }
         List<NodeId> nodes = words.all().stream()
+                .filter(word -> ApplicationControl.named(session, word).isEmpty())
                 .map(word -> Nodes.named(cluster, word))
                 .distinct()
                 .toList();
         Page.Writing page = Page.writing();
-        if (command == Command.STOP) {
+        Optional<Application> application = words.all().stream()
+                .flatMap(word -> ApplicationControl.named(session, word).stream())
+                .findFirst();
+        if (application.isPresent()) {
+            page.indented(2, Span.strong(ApplicationControl.apply(command, application.get())));
+        }
+        if (command == Command.STOP && !nodes.isEmpty()) {
             // All at once, so that they hold no election in between.
             cluster.stop(nodes).forEach(proof -> note(proof, attempt, page));
             return Reply.done(page.done());

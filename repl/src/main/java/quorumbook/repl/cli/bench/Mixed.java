@@ -81,7 +81,7 @@ final class Mixed implements Contest {
         seed++;
         List<Paper> papers = labs.stream()
                 .map(lab -> Paper.of(
-                        "learner", lesson(lab), book.answer(lesson(lab)).orElseThrow(), seed))
+                        "learner", lesson(lab), book.answer(lesson(lab), seed).orElseThrow(), seed))
                 .toList();
         GradedClass graded = GradedClass.of(papers, Jobs.usual(papers.size()), program, book, UnaryOperator.identity());
         latest = Optional.of(graded);

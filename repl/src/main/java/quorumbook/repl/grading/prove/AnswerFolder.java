@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
+import quorumbook.labs.kit.Drill;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.NotTextException;
@@ -47,7 +48,14 @@ public record AnswerFolder(Path root, Book book) {
             throw new ProofException("%s has no right answer. Write one as %s."
                     .formatted(lab.id(), folder(lab).resolve("answer.jsh")));
         }
-        answers.add(answer(lab, folder(lab).resolve(NOTHING_DONE + SUFFIX), "", SEED, new Expectation.NoProgress()));
+        if (lab instanceof Drill drill) {
+            for (String cause : drill.causes().ids()) {
+                requireRepair(drill, cause, answers);
+                answers.add(nothingDone(lab, drill.answerName(NOTHING_DONE, cause), Submission.CAUSE + " " + cause));
+            }
+        } else {
+            answers.add(nothingDone(lab, NOTHING_DONE, ""));
+        }
         for (Path file : files(folder(lab).resolve("wrong"))) {
             String text = read(file);
             answers.add(answer(lab, file, text, SEED, caughtBy(lab, file, text)));
@@ -56,11 +64,32 @@ public record AnswerFolder(Path root, Book book) {
         return answers;
     }
 
+    private Answer nothingDone(Lab lab, String name, String text) {
+        return answer(lab, folder(lab).resolve(name + SUFFIX), text, SEED, new Expectation.NoProgress());
+    }
+
+    private void requireRepair(Drill drill, String cause, List<Answer> answers) {
+        String name = drill.answerName("answer", cause);
+        if (answers.stream()
+                .noneMatch(each -> each.name().equals(name)
+                        && drill.causes().drawnBy(each.seed()).equals(cause))) {
+            throw new ProofException("%s has no repair for the cause %s. Write one as %s, with the line '%s %s'."
+                    .formatted(drill.id(), cause, folder(drill).resolve(name + SUFFIX), Submission.CAUSE, cause));
+        }
+    }
+
     private Answer answer(Lab lab, Path file, String source, long usualSeed, Expectation expectation) {
         String written = source.replace(
                 Answer.STARTER,
                 Answer.STARTER + "\n"
                         + book.starter(LessonId.of(lab.id().toString())).orElse(""));
+        if (lab instanceof Drill drill && Submission.draw(lab, written).isEmpty()) {
+            throw new ProofException("%s: an answer to a drill needs the line '%s CAUSE', where CAUSE is one of %s."
+                    .formatted(
+                            file,
+                            Submission.CAUSE,
+                            String.join(", ", drill.causes().ids())));
+        }
         long seed = Submission.draw(lab, written).orElse(usualSeed);
         Lesson lesson = book.lesson(LessonId.of(lab.id().toString()));
         String text = withLessonLines(written, lesson.filledWith(lab.given(seed).values()));

@@ -49,6 +49,7 @@ final class TrialCode {
             "exampleAnswer",
             "reasonToReset",
             "measurements",
+            "debrief",
             "floor");
 
     private final Map<String, Node> nodes = new HashMap<>();

@@ -17,7 +17,8 @@ final class AnswerCommand implements CommandHandler<Workbook> {
         if (!workbook.book().syllabus().showsAnswers()) {
             return Reply.refused("/answer is turned off in this course. Try /hint.");
         }
-        Optional<String> answer = workbook.book().answer(workbook.lesson().id());
+        Optional<String> answer = workbook.book()
+                .answer(workbook.lesson().id(), workbook.session().given().seed());
         if (answer.isEmpty()) {
             return Reply.refused("No solution is available for this lesson. Try /hint, or /skip to move on.");
         }

@@ -1,0 +1,152 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.io.DaemonThreads;
+
+/**
+ * A client of the lab that the learner knows as {@code app} in {@code /logs}, {@code /stop} and {@code /start}. It works in rounds.
+ * Starting, stopping and checking each wait for a round, so a submission without pauses has the same effect as slow typing.
+ */
+public final class Application implements AutoCloseable {
+    public static final String NAME = "app";
+
+    /** Longer than the 5 s of silence after which a submission's console consumer ends. */
+    private static final Duration INTERVAL = Duration.ofSeconds(7);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration RETRY = Duration.ofMillis(300);
+
+    private final Client client;
+    private final ApplicationLog log = new ApplicationLog();
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-application"));
+    private volatile boolean running = true;
+
+    /** The application's logic. Its methods are called by one thread at a time. */
+    @FunctionalInterface
+    public interface Client {
+        /**
+         * Does all the work that is possible now. Logs what the servers refuse, and returns.
+         *
+         * @throws Exception within a few seconds if the servers do not answer
+         */
+        void round(ApplicationLog log) throws Exception;
+
+        /** Closes what it keeps open between rounds. Another round may follow. */
+        default void disconnect() throws InterruptedException {}
+    }
+
+    private Application(Client client) {
+        this.client = client;
+    }
+
+    /** Call it in {@code setUp}. It returns after the first round, and the application ends with the attempt. */
+    public static void launch(Bench bench, Client client) throws InterruptedException {
+        Application application = new Application(client);
+        bench.runInBackground(application);
+        application.awaitRound();
+        ScheduledFuture<?> unused = application.thread.scheduleWithFixedDelay(
+                application::round, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    public static Application of(Bench bench) {
+        return bench.background(Application.class);
+    }
+
+    public ApplicationLog log() {
+        return log;
+    }
+
+    public boolean isRunning() {
+        return running;
+    }
+
+    public void start() throws InterruptedException {
+        onItsThread(() -> {
+            running = true;
+            log.info("Started");
+            return round();
+        });
+    }
+
+    public void stop() throws InterruptedException {
+        onItsThread(() -> {
+            round();
+            running = false;
+            client.disconnect();
+            log.info("Stopped");
+            return true;
+        });
+    }
+
+    /**
+     * Runs rounds until one completes. Does nothing if the application is stopped.
+     *
+     * @throws Trouble if the servers do not answer, which makes a check unknown
+     */
+    public void awaitRound() throws InterruptedException {
+        if (!Eventually.look(TIMEOUT, RETRY, () -> onItsThread(this::round), Boolean::booleanValue)
+                .satisfied()) {
+            throw new Trouble("The servers do not answer the application. /logs app shows its errors.");
+        }
+    }
+
+    /** Reads the client's state between two rounds. */
+    public <C extends Client, T> T read(Class<C> type, Function<C, T> state) throws InterruptedException {
+        return onItsThread(() -> state.apply(type.cast(client)));
+    }
+
+    private boolean round() {
+        try {
+            if (running) {
+                client.round(log);
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            log.error(String.valueOf(e instanceof ExecutionException ? e.getCause() : e));
+        }
+        return false;
+    }
+
+    private <T> T onItsThread(Callable<T> task) throws InterruptedException {
+        try {
+            return thread.submit(task).get();
+        } catch (ExecutionException e) {
+            throw new Trouble(Message.of("The lab's application has failed: {0}", Cause.of(e)), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        for (Runnable waiting : thread.shutdownNow()) {
+            ((Future<?>) waiting).cancel(false);
+        }
+        // A cancelled preparation closes its bench on an interrupted thread.
+        boolean interrupted = Thread.interrupted();
+        try {
+            if (thread.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                client.disconnect();
+            }
+        } catch (InterruptedException e) {
+            interrupted = true;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package quorumbook.labs.kit;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import quorumbook.labs.Bench;
+
+/** The possible causes of a {@link Drill}'s symptom. The seed selects one; it is in neither the given values nor the history. */
+public final class Causes {
+    private final Map<String, Exercise.Step<Bench>> stagings;
+
+    private Causes(Map<String, Exercise.Step<Bench>> stagings) {
+        this.stagings = stagings;
+    }
+
+    /** @param staging breaks the healthy service, and records nothing */
+    public static Causes of(String id, Exercise.Step<Bench> staging) {
+        return new Causes(Map.of()).or(id, staging);
+    }
+
+    /** Adding or reordering causes changes what a seed selects, so earlier submissions no longer fit. */
+    public Causes or(String id, Exercise.Step<Bench> staging) {
+        if (!id.matches("[a-z0-9-]+") || stagings.containsKey(id)) {
+            throw new IllegalArgumentException(
+                    "'" + id + "' cannot name a cause. Give each its own id, such as disk-full.");
+        }
+        Map<String, Exercise.Step<Bench>> all = new LinkedHashMap<>(stagings);
+        all.put(id, staging);
+        return new Causes(all);
+    }
+
+    public List<String> ids() {
+        return List.copyOf(stagings.keySet());
+    }
+
+    public String drawnBy(long seed) {
+        return ids().get(Math.floorMod(seed, stagings.size()));
+    }
+
+    /** A seed close to {@code near} that draws this cause. */
+    public long seedFor(String id, long near) {
+        if (!stagings.containsKey(id)) {
+            throw new IllegalArgumentException("There is no cause '" + id + "'; there are " + ids() + ".");
+        }
+        return near - Math.floorMod(near, stagings.size()) + ids().indexOf(id);
+    }
+
+    /** A seed close to {@code near} that draws the next cause, so that repeated attempts meet every one. */
+    public long seedAfter(long previous, long near) {
+        return seedFor(drawnBy(previous + 1), near);
+    }
+
+    /** Stages this attempt's cause. Call it in {@code setUp}. */
+    public void stage(Bench bench) throws Exception {
+        Objects.requireNonNull(stagings.get(drawnBy(bench.given().seed()))).run(bench);
+    }
+}

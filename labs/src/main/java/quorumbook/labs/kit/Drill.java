@@ -1,0 +1,30 @@
+package quorumbook.labs.kit;
+
+/** An exercise in which the learner gets a symptom, and must find and repair one of several hidden causes. */
+public abstract class Drill extends Exercise {
+    private final Causes causes;
+
+    /** @param definition one of its {@code setUp} steps calls {@link Causes#stage} */
+    protected Drill(Builder definition, Causes causes) {
+        super(definition);
+        this.causes = causes;
+    }
+
+    public final Causes causes() {
+        return causes;
+    }
+
+    /** A few sentences of Markdown on what happened and how to prevent it. The learner sees them after passing. */
+    public abstract String debrief(String cause);
+
+    /** A repair fits only the cause that its author met. */
+    @Override
+    public final boolean isForOneDraw() {
+        return true;
+    }
+
+    /** The name of a cause's own answer: {@code stem} for the first cause, and {@code stem-CAUSE} for the others. */
+    public final String answerName(String stem, String cause) {
+        return causes.ids().indexOf(cause) == 0 ? stem : stem + "-" + cause;
+    }
+}

@@ -1,0 +1,130 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.probe.TopicProbe;
+
+/** What Kafka drills share: an {@link Application} works on the given {@code topic}, whose records must survive the repair. */
+public final class TopicService {
+    private static final Duration BROKER_START = Duration.ofSeconds(60);
+    private static final Note<List<String>> DOWN = Note.words("not running", " ");
+    private static final Note<Boolean> APP_RUNS = Note.flag("the application runs");
+    private static final Note<Boolean> REPLACED = Note.flag("the topic was deleted");
+    private static final Note<Long> DELETED = Note.number("records deleted during the repair");
+
+    /** Kept on the bench and not in the history, where the offsets could give a cause away. */
+    private record Baseline(String topicId, long startOffsets) implements AutoCloseable {
+        @Override
+        public void close() {
+            // It holds no resource.
+        }
+    }
+
+    private TopicService() {}
+
+    /** Remembers what the topic holds, and launches the application. Call it after the cause is staged. */
+    public static void launch(Bench bench, Application.Client client) throws ExecutionException, InterruptedException {
+        Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
+        bench.runInBackground(new Baseline(topic.id(), startOffsets(bench, topic)));
+        Application.launch(bench, client);
+    }
+
+    /** A producer for one round. It does not retry, and gives up after a few seconds. */
+    public static KafkaProducer<String, String> producer(Bench bench) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", bench.cluster().bootstrapServers(),
+                "enable.idempotence", false,
+                "enable.metrics.push", false,
+                "retries", 0,
+                "linger.ms", 0,
+                "max.block.ms", 4_000,
+                "request.timeout.ms", 8_000,
+                "delivery.timeout.ms", 8_000);
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+
+    /** If the brokers run and the topic is still there, this lets the application do a round, and then runs {@code more}. */
+    public static Exercise.Inspection inspection(Exercise.Inspection more) {
+        return bench -> {
+            Instant now = bench.clock().instant();
+            List<String> down = Replication.nodesDown(bench);
+            Application application = Application.of(bench);
+            List<Event> seen =
+                    new ArrayList<>(List.of(DOWN.event(now, down), APP_RUNS.event(now, application.isRunning())));
+            if (!down.isEmpty()) {
+                return seen;
+            }
+            Readiness.confirm(bench.cluster(), BROKER_START);
+            Baseline baseline = bench.background(Baseline.class);
+            Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
+            boolean replaced = !topic.id().equals(baseline.topicId());
+            seen.add(REPLACED.event(now, replaced));
+            if (!replaced) {
+                seen.add(DELETED.event(now, startOffsets(bench, topic) - baseline.startOffsets()));
+                application.awaitRound();
+                seen.addAll(more.inspect(bench));
+            }
+            return seen;
+        };
+    }
+
+    private static long startOffsets(Bench bench, Event.TopicSeen topic)
+            throws ExecutionException, InterruptedException {
+        return TopicProbe.starts(bench.admin(), topic).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /** Fails unless the brokers and the application run, and is otherwise like {@link #ifInspected}. */
+    public static Judge runsAnd(Judge judge) {
+        return evidence -> {
+            if (!evidence.get(DOWN).isEmpty()) {
+                return evidence.expected("all brokers run")
+                        .see("/cluster")
+                        .actual("not running: {0}", evidence.get(DOWN));
+            }
+            return evidence.get(APP_RUNS)
+                    ? ifInspected(judge).judge(evidence)
+                    : evidence.expected("the application runs")
+                            .see("/start app")
+                            .actual("it is stopped");
+        };
+    }
+
+    /** Skips a judge whose evidence the {@link #inspection} could not collect. Another check fails then. */
+    public static Judge ifInspected(Judge judge) {
+        return evidence -> isReplaced(evidence) ? Verdicts.skipped("the topic was deleted") : judge.judge(evidence);
+    }
+
+    /** Passes if neither the topic nor any of its records was deleted. */
+    public static Verdict recordsSurvive(Evidence evidence) {
+        Failure failure = evidence.expected("{0} keeps all its records", evidence.given("topic"))
+                .see("kafka-get-offsets --topic {0} --time earliest", evidence.given("topic"));
+        if (isReplaced(evidence)) {
+            return failure.actual("the topic was deleted, and all its records are lost; /reset starts again");
+        }
+        return evidence.get(DELETED) == 0
+                ? Verdicts.pass("you deleted no record")
+                : failure.actual(
+                        "{0} of them were deleted, and no consumer can read them again; /reset starts again",
+                        evidence.get(DELETED));
+    }
+
+    private static boolean isReplaced(Evidence evidence) {
+        if (!evidence.get(DOWN).isEmpty()) {
+            throw Verdicts.stopWith(Verdicts.skipped("judged once all brokers run"));
+        }
+        return evidence.get(REPLACED);
+    }
+}
