@@ -64,6 +64,9 @@ tracks:
           - {name: load-balancing, difficulty: hard, minutes: 40}
           - {name: lock, difficulty: hard, minutes: 60}
           - {name: leader-fencing, difficulty: hard, minutes: 45}
+      - title: Troubleshooting
+        lessons:
+          - {name: missing-server, difficulty: medium, minutes: 15}
 
   - name: kafka
     title: Kafka
@@ -93,3 +96,7 @@ tracks:
           - {name: add-a-broker, difficulty: medium, minutes: 20}
           - {name: throughput, difficulty: medium, minutes: 15}
           - {name: many-clients, difficulty: easy, minutes: 15}
+      - title: Troubleshooting
+        lessons:
+          - {name: failing-writes, difficulty: medium, minutes: 15}
+          - {name: growing-lag, difficulty: hard, minutes: 20}

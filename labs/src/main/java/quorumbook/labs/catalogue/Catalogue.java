@@ -9,7 +9,9 @@ import quorumbook.labs.kafka.addabroker.AddABroker;
 import quorumbook.labs.kafka.consumergroups.ConsumerGroups;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
+import quorumbook.labs.kafka.failingwrites.FailingWrites;
 import quorumbook.labs.kafka.firstclient.FirstClient;
+import quorumbook.labs.kafka.growinglag.GrowingLag;
 import quorumbook.labs.kafka.highwatermark.HighWatermark;
 import quorumbook.labs.kafka.idempotence.Idempotence;
 import quorumbook.labs.kafka.kraftquorum.KRaftQuorum;
@@ -36,6 +38,7 @@ import quorumbook.labs.zookeeper.loadbalancing.LoadBalancing;
 import quorumbook.labs.zookeeper.lock.Lock;
 import quorumbook.labs.zookeeper.membership.Membership;
 import quorumbook.labs.zookeeper.missedevents.MissedEvents;
+import quorumbook.labs.zookeeper.missingserver.MissingServer;
 import quorumbook.labs.zookeeper.multi.Multi;
 import quorumbook.labs.zookeeper.naming.Naming;
 import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
@@ -87,6 +90,9 @@ public final class Catalogue {
             new KRaftQuorum(),
             new Acks(),
             new RollingRestart(),
+            new MissingServer(),
+            new FailingWrites(),
+            new GrowingLag(),
             new EpochBeatsZxid(),
             new CrashRecovery(),
             new AddABroker(),

@@ -83,6 +83,17 @@ class AnswerFolderTest {
     }
 
     @Test
+    void aDrillNeedsARepairForEachCauseAndACauseInEachAnswer() throws IOException {
+        Lab drill = Catalogue.of(LabId.of("zookeeper/missing-server"));
+        AnswerFolder folder = new AnswerFolder(root, Book.in(Path.of(System.getProperty("quorumbook.home"))));
+        Path file = AtomicFiles.write(folder.folder(drill).resolve("answer.jsh"), "// cause: torn");
+        assertThatThrownBy(() -> folder.answers(drill)).hasMessageContainingAll("answer.jsh", "one of torn-log");
+
+        AtomicFiles.write(file, "// cause: torn-log");
+        assertThatThrownBy(() -> folder.answers(drill)).hasMessageContaining("answer-wrong-id.jsh");
+    }
+
+    @Test
     void refusesTwoAnswersOfOneName() throws IOException {
         write("answer.jsh", "");
         write("wrong/answer.jsh", WRONG);

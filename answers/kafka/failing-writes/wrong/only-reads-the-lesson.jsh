@@ -1,0 +1,3 @@
+// caught by: writes-succeed
+// the lesson's own lines
+// cause: size-limit

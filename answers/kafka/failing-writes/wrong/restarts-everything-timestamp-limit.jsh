@@ -1,0 +1,7 @@
+// caught by: writes-succeed
+// Restarts everything without looking for the cause.
+// cause: timestamp-limit
+/stop app
+/restart kafka1
+/await
+/start app

@@ -1,0 +1,3 @@
+// caught by: billing-has-caught-up
+// the lesson's own lines
+// cause: poison-record

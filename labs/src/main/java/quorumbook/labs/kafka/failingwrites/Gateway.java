@@ -1,0 +1,54 @@
+package quorumbook.labs.kafka.failingwrites;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.errors.RetriableException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.kit.Application;
+import quorumbook.labs.kit.ApplicationLog;
+import quorumbook.labs.kit.TopicService;
+
+/** The application: it gets one meter reading in each round, and keeps those that the broker refuses for the next. */
+final class Gateway implements Application.Client {
+    // Both are a little below what the ticket says, so that a limit of exactly that much is enough.
+    private static final String SAMPLES = " 230".repeat(450);
+    private static final Duration AGE = Duration.ofHours(6).minusMinutes(5);
+
+    private final Bench bench;
+    private long received = 5;
+    private long written;
+
+    Gateway(Bench bench) {
+        this.bench = bench;
+    }
+
+    long waiting() {
+        return received - written;
+    }
+
+    @Override
+    public void round(ApplicationLog log) throws ExecutionException, InterruptedException {
+        received++;
+        try (KafkaProducer<String, String> producer = TopicService.producer(bench)) {
+            while (written < received) {
+                RecordMetadata stored = producer.send(reading(written + 1)).get();
+                written++;
+                log.info("Wrote reading " + written + " to " + stored);
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RetriableException) {
+                throw e;
+            }
+            log.error("Cannot write reading " + (written + 1) + " (" + waiting() + " waiting): " + e.getCause());
+        }
+    }
+
+    private ProducerRecord<String, String> reading(long number) {
+        long measured = Instant.now().minus(AGE).toEpochMilli();
+        return new ProducerRecord<>(bench.given().value("topic"), 0, measured, null, "reading-" + number + SAMPLES);
+    }
+}

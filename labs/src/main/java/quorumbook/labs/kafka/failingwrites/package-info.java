@@ -1,0 +1,5 @@
+/** The drill kafka/failing-writes. */
+@NullMarked
+package quorumbook.labs.kafka.failingwrites;
+
+import org.jspecify.annotations.NullMarked;

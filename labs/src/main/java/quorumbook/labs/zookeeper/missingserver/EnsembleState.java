@@ -1,0 +1,135 @@
+package quorumbook.labs.zookeeper.missingserver;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.cluster.config.ConfigFile;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.ServerConfig;
+import quorumbook.labs.observe.ElectionLog;
+import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.workload.TreeWalk;
+
+/** Reads what the repair has left: each server's role and list of voters, when it joined, and the jobs. */
+final class EnsembleState {
+    static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
+    static final Note<List<String>> SERVING = Note.words("servers in service", " ");
+
+    /** Only of a server in service, so that the missing server's file does not appear in the timeline. */
+    static final Note<List<String>> VOTERS = Note.words("voters known to ", " ");
+
+    static final Note<String> JOINED = Note.text("joined the quorum");
+    static final Note<List<String>> LOST = Note.words("znodes lost or changed", " ");
+
+    private static final Duration START = Duration.ofSeconds(30);
+    private static final Duration REPLY = Duration.ofSeconds(5);
+
+    private EnsembleState() {}
+
+    static List<Event> inspect(Bench bench) throws Exception {
+        Map<NodeId, List<String>> voters = awaitServers(bench);
+        Instant now = bench.clock().instant();
+        List<Event> seen = new ArrayList<>(joinings(bench));
+        seen.add(SERVING.event(
+                now, voters.keySet().stream().map(NodeId::toString).toList()));
+        voters.forEach((server, ids) -> seen.add(VOTERS.of(server).event(now, ids)));
+        if (!voters.isEmpty()) {
+            seen.add(
+                    LOST.event(now, lostZnodes(bench, voters.keySet().iterator().next())));
+        }
+        return seen;
+    }
+
+    /** Waits until each server either serves or has exited. */
+    private static Map<NodeId, List<String>> awaitServers(Bench bench) throws InterruptedException {
+        Cluster cluster = bench.cluster();
+        var sight = Eventually.look(
+                START,
+                Duration.ofMillis(200),
+                () -> voters(cluster),
+                voters -> running(cluster).size() < 2 || voters.keySet().containsAll(running(cluster)));
+        if (!sight.satisfied() && running(cluster).stream().allMatch(server -> listsAllServers(bench, server))) {
+            throw new Trouble("The running servers have not formed a quorum yet.");
+        }
+        return sight.value();
+    }
+
+    private static List<NodeId> running(Cluster cluster) {
+        return SERVERS.stream()
+                .filter(server -> cluster.condition(server) == Condition.RUNNING)
+                .toList();
+    }
+
+    private static boolean listsAllServers(Bench bench, NodeId server) {
+        ServerConfig config = new ServerConfig(bench, server);
+        return voters(bench.cluster().configuration(server)).size() == SERVERS.size()
+                && SERVERS.stream()
+                        .allMatch(peer -> config.get("server." + peer.number())
+                                .filter(line ->
+                                        line.startsWith("{" + peer + "}") && line.endsWith("{" + peer + ".client}"))
+                                .isPresent());
+    }
+
+    /** A server answers {@code conf} with its configuration only while it serves. */
+    private static Map<NodeId, List<String>> voters(Cluster cluster) {
+        Map<NodeId, Endpoint> addresses =
+                running(cluster).stream().collect(Collectors.toMap(server -> server, cluster::client));
+        Map<NodeId, List<String>> voters = new TreeMap<>();
+        FourLetterWords.ask("conf", addresses, REPLY).forEach((server, answer) -> voters.put(server, voters(answer)));
+        voters.values().removeIf(List::isEmpty);
+        return voters;
+    }
+
+    private static List<String> voters(String configuration) {
+        return new ConfigFile(configuration)
+                .settings().entrySet().stream()
+                        .filter(line -> line.getKey().startsWith("server.")
+                                && !line.getValue().contains(":observer"))
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .toList();
+    }
+
+    private static List<Event> joinings(Bench bench) {
+        List<Event> events = new ArrayList<>();
+        for (NodeId server : SERVERS) {
+            List<String> lines = bench.cluster().serverLog(server);
+            for (ElectionLog log : ElectionLog.ofEach(server.number(), lines, Instant.now())) {
+                log.joinings().forEach(join -> events.add(JOINED.event(join.at(), server.toString())));
+                log.reigns().forEach(term -> events.add(JOINED.event(term.at(), server.toString())));
+            }
+        }
+        return events;
+    }
+
+    /** With a new client, because wiped servers refuse one that has seen a later zxid. */
+    private static List<String> lostZnodes(Bench bench, NodeId server) throws Exception {
+        Event.TreeSeen before = bench.history().last(Event.TreeSeen.class).orElseThrow();
+        ZooKeeper client = new ZooKeeper(bench.cluster().client(server).toString(), 10_000, event -> {});
+        try {
+            List<Znode> now = TreeWalk.see(client, before.root(), bench.clock()).znodes();
+            return before.znodes().stream()
+                    .filter(old -> now.stream()
+                            .noneMatch(znode ->
+                                    znode.czxid() == old.czxid() && znode.data().equals(old.data())))
+                    .map(Znode::path)
+                    .toList();
+        } finally {
+            client.close();
+        }
+    }
+}

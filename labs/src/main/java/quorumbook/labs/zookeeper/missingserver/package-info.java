@@ -1,0 +1,5 @@
+/** The drill zookeeper/missing-server. */
+@NullMarked
+package quorumbook.labs.zookeeper.missingserver;
+
+import org.jspecify.annotations.NullMarked;

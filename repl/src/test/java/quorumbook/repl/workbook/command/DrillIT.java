@@ -1,0 +1,41 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.Verdict;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.InputDispatcher;
+
+class DrillIT extends AtThePrompt {
+    private static final LessonId DRILL = LessonId.of("zookeeper/missing-server");
+
+    private String outputOf(String text) {
+        int before = screen.text().length();
+        dialogue.submitAll(text);
+        return screen.text().substring(before);
+    }
+
+    @Test
+    void onlyEvidenceShowsTheCauseAndTheSavedRepairPassesOnOtherPorts() throws InterruptedException {
+        workbook.navigator().open(DRILL);
+        assertThat(outputOf("/check\n/vars\n/timeline --all\n/hint"))
+                .contains("zk3 does not")
+                .doesNotContain("wrong-id", "server.30", "configured", "What happened");
+        assertThat(outputOf("/logs zk3 | grep Exception")).contains("My id 3 not in the peer list");
+        assertThat(outputOf("/answer")).contains("--unset server.30");
+
+        String copied =
+                outputOf("/config zk1 | grep server.3").lines().findFirst().orElseThrow();
+        assertThat(outputOf("/config zk3 --unset server.30 " + copied + "\n/start zk3\n/check"))
+                .contains("What happened");
+
+        String saved = workbook.lesson().submission();
+        assertThat(saved).contains("server.3={zk3}:participant;{zk3.client}").doesNotContain("/config zk1");
+        workbook.navigator()
+                .open(DRILL, Submission.draw(workbook.session().lab(), saved).orElseThrow(), 0);
+        InputDispatcher.forSubmission(workbook.session()).submitAll(saved);
+        assertThat(workbook.session().check().outcome()).isEqualTo(Verdict.Outcome.PASS);
+    }
+}
