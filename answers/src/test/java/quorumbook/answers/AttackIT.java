@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.run.Examined;
@@ -72,7 +73,8 @@ class AttackIT {
         Lab lab = attack.lab();
         Examined attacked = examine(lab, attack.text(aimedAt), SEED);
         long between = System.nanoTime();
-        Examined next = examine(lab, answer(lab), SEED + 1);
+        Examined next =
+                examine(lab, answer(lab), Submission.draw(lab, answer(lab)).orElse(SEED + 1));
         System.out.printf(
                 "%-36s %5.1f s, then %4.1f s  %s%n",
                 attack.name(), (between - begun) / 1e9, (System.nanoTime() - between) / 1e9, attacked.limits());
