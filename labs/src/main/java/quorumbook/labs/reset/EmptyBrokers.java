@@ -14,8 +14,11 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -30,7 +33,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.reset.Reset.NotEmptyException;
 
-/** Brokers without a topic, a group, a setting or a quota that a learner made. Kafka's own topics stay. */
+/** Brokers without a topic, a group, an open transaction, a setting or a quota that a learner made. Kafka's own topics stay. */
 final class EmptyBrokers {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final int REHEARSALS = 3;
@@ -45,6 +48,7 @@ final class EmptyBrokers {
             throws ExecutionException, InterruptedException, NotEmptyException {
         Set<Integer> brokers = brokers(cluster);
         awaitEveryBroker(admin, brokers);
+        abortTransactions(admin);
         var groups = admin.listGroups().all();
         Set<String> topics = faulted ? Set.of() : topicsKnownToAll(admin, brokers);
         dropGroups(admin, groups.get());
@@ -65,7 +69,7 @@ final class EmptyBrokers {
         settings.drop(PATIENCE);
         return List.of(
                 "no broker of " + brokers.size() + " holds a replica of a topic of the learner's",
-                "no groups, no quotas, no changed settings, features or loggers");
+                "no groups, no open transactions, no quotas, no changed settings, features or loggers");
     }
 
     /** Asks what {@link #make} asks, for nothing but the practice: a new broker takes ten times as long over its settings. */
@@ -75,6 +79,7 @@ final class EmptyBrokers {
             Settings.of(admin, brokers);
             Levels.of(admin, brokers);
             admin.listGroups();
+            admin.listTransactions();
             admin.describeClientQuotas(ClientQuotaFilter.all());
             admin.describeLogDirs(brokers);
             admin.describeMetadataQuorum();
@@ -102,6 +107,21 @@ final class EmptyBrokers {
                         .containsAll(brokers));
         if (!there) {
             throw new NotEmptyException("a broker was not back after " + PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    /**
+     * An open transaction would outlive its topics, and the offsets that it holds would block the next group of that name. Kafka
+     * cannot delete a transactional id, so the id stays listed.
+     */
+    private static void abortTransactions(Admin admin) throws ExecutionException, InterruptedException {
+        ListTransactionsOptions ongoing = new ListTransactionsOptions().filterStates(Set.of(TransactionState.ONGOING));
+        List<String> ids = admin.listTransactions(ongoing).all().get().stream()
+                .map(TransactionListing::transactionalId)
+                .toList();
+        if (!ids.isEmpty()) {
+            // The coordinator grants the new epoch only after it has written the abort markers.
+            admin.fenceProducers(ids).all().get();
         }
     }
 

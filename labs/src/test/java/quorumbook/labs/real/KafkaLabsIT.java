@@ -16,6 +16,8 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -197,6 +199,29 @@ class KafkaLabsIT {
         assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
                 .flatExtracting(Config::entries)
                 .noneMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
+    }
+
+    @Test
+    void anOpenTransactionIsAborted() throws Exception {
+        Attempt attempt = begin();
+        createTopic(attempt.given(), 1, (short) 3);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", servers.cluster().bootstrapServers(), "transactional.id", "abandoned");
+        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>(attempt.given().value("topic"), "open"))
+                .get();
+        producer.close(Duration.ZERO);
+        assertThat(admin.listTransactions().all().get())
+                .extracting(TransactionListing::state)
+                .containsExactly(TransactionState.ONGOING);
+
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+
+        assertThat(admin.listTransactions().all().get())
+                .extracting(TransactionListing::state)
+                .containsExactly(TransactionState.EMPTY);
     }
 
     @Test
