@@ -20,6 +20,11 @@ public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, Kafk
         return false;
     }
 
+    /** Whether {@code zk reconfig} can change its members, so that {@link NodeSpec#duty} holds only at first. */
+    default boolean isReconfigurable() {
+        return false;
+    }
+
     default ServerSettings settings() {
         return ServerSettings.DEFAULT;
     }

@@ -4,12 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import quorumbook.labs.cluster.NodeSpec.Duty;
 
-/** A ZooKeeper ensemble: voters {@code zk1…}, then observers. One voter is a standalone server. */
-public record Ensemble(int voters, int observers, Initially initially, ServerSettings settings) implements ClusterSpec {
+/** A ZooKeeper ensemble: voters {@code zk1…}, then observers, then spare servers. One voter is a standalone server. */
+public record Ensemble(int voters, int observers, Initially initially, ServerSettings settings, int spares)
+        implements ClusterSpec {
+    private static final String RECONFIG = "reconfigEnabled";
+
     public Ensemble {
+        if (spares < 0 || (voters == 1 && spares > 0)) {
+            throw new IllegalArgumentException(voters + " voters cannot have " + spares + " spare servers");
+        }
         if (voters < 1 || observers < 0 || (voters == 1 && observers > 0)) {
             throw new IllegalArgumentException(voters + " voters and " + observers + " observers make no ensemble");
         }
+    }
+
+    public Ensemble(int voters, int observers, Initially initially, ServerSettings settings) {
+        this(voters, observers, initially, settings, 0);
     }
 
     public Ensemble(int voters, int observers, Initially initially) {
@@ -17,7 +27,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
     }
 
     public Ensemble with(ServerSettings changed) {
-        return new Ensemble(voters, observers, initially, changed);
+        return new Ensemble(voters, observers, initially, changed, spares);
     }
 
     public static Ensemble standalone() {
@@ -29,12 +39,31 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
     }
 
     public Ensemble withObservers(int count) {
-        return new Ensemble(voters, count, initially, settings);
+        return new Ensemble(voters, count, initially, settings, spares);
     }
 
     /** The same servers, none of them running at first. */
     public Ensemble stopped() {
-        return new Ensemble(voters, observers, Initially.STOPPED, settings);
+        return new Ensemble(voters, observers, Initially.STOPPED, settings, spares);
+    }
+
+    /**
+     * Enables dynamic reconfiguration. Call it after {@link #with}, which replaces all settings.
+     *
+     * @param spareServers how many more servers are installed, but are stopped and not members
+     */
+    public Ensemble reconfigurable(int spareServers) {
+        return new Ensemble(voters, observers, initially, settings.with(RECONFIG, true), spareServers);
+    }
+
+    @Override
+    public boolean isReconfigurable() {
+        return !isStandalone() && "true".equals(settings.properties().get(RECONFIG));
+    }
+
+    @Override
+    public boolean isSpare(NodeId node) {
+        return node.number() > voters + observers;
     }
 
     public boolean isStandalone() {
@@ -49,8 +78,8 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
     @Override
     public List<NodeSpec> nodes() {
         List<NodeSpec> nodes = new ArrayList<>();
-        for (int sid = 1; sid <= voters + observers; sid++) {
-            Duty duty = sid <= voters ? Duty.VOTER : Duty.OBSERVER;
+        for (int sid = 1; sid <= voters + observers + spares; sid++) {
+            Duty duty = sid <= voters || isSpare(NodeId.zk(sid)) ? Duty.VOTER : Duty.OBSERVER;
             nodes.add(new NodeSpec(NodeId.zk(sid), Software.ZOOKEEPER, duty, sid));
         }
         return List.copyOf(nodes);
@@ -58,7 +87,7 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
 
     @Override
     public String describe() {
-        String servers = isStandalone() ? "one ZooKeeper server" : voters + " ZooKeeper servers";
+        String servers = isStandalone() ? "one ZooKeeper server" : (voters + spares) + " ZooKeeper servers";
         return observers == 0 ? servers : servers + " and " + observers + (observers == 1 ? " observer" : " observers");
     }
 }

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.observe.Observation;
@@ -11,11 +13,35 @@ import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.probe.EnsembleProbe;
 
-/** Steps that bring a stopped ensemble into a known state. They open no session, so they add no transaction. */
+/** Steps that bring an ensemble into a known state. They open no session, so they add no transaction. */
 public final class Ensembles {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     private Ensembles() {}
+
+    /** Starts, resumes and reconnects the servers that the learner has left out of service. It does not wait for them. */
+    public static void repair(Cluster cluster) {
+        cluster.conditions().forEach((server, condition) -> {
+            if (condition == Condition.STOPPED || condition == Condition.DIED) {
+                cluster.start(server);
+            } else if (condition == Condition.PAUSED) {
+                cluster.resume(server);
+            }
+            if (cluster.condition(server) == Condition.ISOLATED) {
+                cluster.rejoin(server);
+            }
+        });
+    }
+
+    /** Waits until the servers have settled, and returns their leader. */
+    public static NodeId awaitLeader(Cluster cluster) throws InterruptedException {
+        Eventually.Sight<Observation> sight = Settling.await(cluster, TIMEOUT);
+        return sight.last()
+                .filter(any -> sight.satisfied())
+                .flatMap(Observation::leader)
+                .orElseThrow(() ->
+                        new ClusterException("The servers have not elected a leader. /cluster shows their roles."));
+    }
 
     /**
      * Starts these servers, and waits until all that run have settled under that leader.

@@ -8,7 +8,6 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.NodeSpec;
 
 /**
  * Whether the nodes that run have come to rest: with a majority one leads and the others follow; without one nobody serves.
@@ -19,21 +18,20 @@ public final class Settling {
 
     /** Whether nothing is under way in a cluster of that shape. */
     public static boolean isOver(ClusterSpec spec, Observation seen) {
-        return isOver(spec, running(seen, NodeId.Kind.ZK)) && brokersServe(seen);
+        return isOver(Members.atFirst(spec), seen);
     }
 
-    private static boolean isOver(ClusterSpec spec, List<ServerSight> running) {
+    /** The same for an ensemble whose members may have changed. */
+    public static boolean isOver(Members members, Observation seen) {
+        return isOver(members, running(seen, NodeId.Kind.ZK)) && brokersServe(seen);
+    }
+
+    private static boolean isOver(Members configured, List<ServerSight> running) {
         // Who stands alone waits for nobody, even if somebody has installed it so by mistake.
         List<ServerSight> members = running.stream()
                 .filter(sight -> sight.role() != Role.STANDALONE)
                 .toList();
-        long voters = spec.nodes().stream()
-                .filter(node -> node.id().kind() == NodeId.Kind.ZK && node.duty() == NodeSpec.Duty.VOTER)
-                .count();
-        long voting = members.stream()
-                .filter(sight -> spec.node(sight.node()).duty() == NodeSpec.Duty.VOTER)
-                .count();
-        if (voting <= voters / 2) {
+        if (configured.votersAmong(members.stream().map(ServerSight::node).toList()) < configured.majority()) {
             return members.stream().allMatch(sight -> sight.role() == Role.LOOKING);
         }
         return count(members, Role.LEADER) == 1
@@ -61,7 +59,8 @@ public final class Settling {
     public static Eventually.Sight<Observation> await(Cluster cluster, Duration patience) throws InterruptedException {
         try (ClusterWatch watch = ClusterWatch.over(cluster)) {
             Runnable unused = watch.hurry();
-            return Eventually.look(patience, watch::latest, seen -> isOver(cluster.spec(), seen));
+            Members members = Members.of(cluster);
+            return Eventually.look(patience, watch::latest, seen -> isOver(members, seen));
         }
     }
 

@@ -78,6 +78,10 @@ public final class Stored {
                 .toList();
     }
 
+    Stream<String> configurations() {
+        return logs.stream().flatMap(TxnLog::configurations);
+    }
+
     private static Stream<String> names(List<String> lines, Pattern pattern) {
         return lines.stream()
                 .map(line -> pattern.matcher(line.strip()))

@@ -1,5 +1,7 @@
 package quorumbook.labs.observe;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -65,6 +67,13 @@ final class TxnLog {
                 .filter(txn -> txn.type() == ZooDefs.OpCode.setData)
                 .map(txn -> ValueWritten.of(txn.zxid(), read(txn.body(), new SetDataTxn())))
                 .toList();
+    }
+
+    /** The list of members that each reconfiguration proposed. */
+    static Stream<String> configurations(byte[] file) {
+        return all(file).stream()
+                .filter(txn -> txn.type() == ZooDefs.OpCode.reconfig)
+                .map(txn -> new String(read(txn.body(), new SetDataTxn()).getData(), UTF_8));
     }
 
     /** Every creation and deletion, oldest first. Znodes that end with their session are not listed as deleted. */

@@ -66,6 +66,9 @@ final class Scars {
 
     /** Why no cluster of that shape can be cleaned, whatever was done to it. */
     static Optional<String> inborn(ClusterSpec shape) {
+        if (shape.isReconfigurable()) {
+            return Optional.of("the members of the ensemble can change");
+        }
         if (shape instanceof KafkaOnZooKeeper) {
             return Optional.of("in ZooKeeper mode Kafka keeps its own znodes in the tree");
         }

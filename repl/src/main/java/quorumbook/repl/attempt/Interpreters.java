@@ -25,9 +25,11 @@ import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.engine.tools.KafkaTools;
 import quorumbook.repl.engine.tools.Pipes;
 import quorumbook.repl.engine.tools.ToolFiles;
+import quorumbook.repl.engine.tools.ZkFileTools;
 import quorumbook.repl.engine.tools.ZkTool;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellCommand;
+import quorumbook.repl.input.ZkFileLine;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -189,7 +191,6 @@ public final class Interpreters implements AutoCloseable {
         if (connected.filter(attempt::equals).isPresent()) {
             return;
         }
-        String servers = attempt.cluster().connectString();
         String brokers = attempt.cluster().bootstrapServers();
         // Before any JVM runs: what it has is settled when it starts.
         sandbox.ifPresent(each -> each.connect(attempt));
@@ -200,7 +201,7 @@ public final class Interpreters implements AutoCloseable {
                         Reach.brokers(attempt.cluster()),
                         attempt.bench().clock()));
         java.ifPresent(open -> open.connect(connected.map(Reach::of).orElse(Connections.none())));
-        zk.connect(servers);
+        zk.connect(attempt.bench());
         kafka.connect(brokers);
     }
 
@@ -284,6 +285,14 @@ public final class Interpreters implements AutoCloseable {
         } finally {
             running = Running.NONE;
         }
+    }
+
+    /** Runs a {@link ZkFileLine}, and then {@code whenChanged} if it has changed a file. */
+    public void zkFiles(Pipeline line, Runnable whenChanged) throws InterruptedException {
+        print(
+                line,
+                () -> new ZkFileTools(connected.orElseThrow(), tools.copies())
+                        .run(ZkFileLine.parse(line.command()), whenChanged));
     }
 
     /** A command that the prompt runs itself, and that returns its output. */

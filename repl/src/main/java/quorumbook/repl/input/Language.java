@@ -7,7 +7,7 @@ public enum Language {
     COMMAND,
     ZK,
     KAFKA,
-    /** A call of {@code zkServer.sh}, which {@link ZkServerLine} reads. */
+    /** A command that is run on a ZooKeeper server's machine: a {@link ZkServerLine} or a {@link ZkFileLine}. */
     ZK_SERVER,
     /** A line meant for a shell or for zkCli, which {@link ShellLines} translates or explains. */
     SHELL,
@@ -29,7 +29,7 @@ public enum Language {
         if (KAFKA_LINE.matcher(line).lookingAt()) {
             return KAFKA;
         }
-        if (ZkServerLine.isOne(line)) {
+        if (ZkServerLine.isOne(line) || ZkFileLine.isOne(line)) {
             return ZK_SERVER;
         }
         if (ShellLines.translate(line).isPresent()) {

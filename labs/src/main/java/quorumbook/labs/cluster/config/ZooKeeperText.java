@@ -2,6 +2,7 @@ package quorumbook.labs.cluster.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeSpec;
@@ -40,8 +41,15 @@ record ZooKeeperText(Ensemble ensemble) {
         if (self.duty() == Duty.OBSERVER) {
             servers = servers.with("peerType", "observer");
         }
+        if (ensemble.isReconfigurable()) {
+            servers = servers.with("DigestAuthenticationProvider.superDigest", SuperUser.digest());
+        }
         servers = servers.comment("host:quorum port:election port:duty;client port");
-        for (NodeSpec peer : ensemble.nodes()) {
+        // A spare server lists the members and itself, so that spare servers cannot form a majority of their own.
+        List<NodeSpec> listed = ensemble.nodes().stream()
+                .filter(peer -> peer.equals(self) || !ensemble.isSpare(peer.id()))
+                .toList();
+        for (NodeSpec peer : listed) {
             Address address = layout.seen(peer.id());
             Endpoint client = peer.id().equals(self.id()) ? layout.binds().client() : address.client();
             servers = servers.with("server." + peer.serverId(), server(peer, address, client));

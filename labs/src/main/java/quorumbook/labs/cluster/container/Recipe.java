@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.JvmFlags;
@@ -90,7 +91,9 @@ record Recipe(
 
     /** Every file that is there before the first start, by absolute path. */
     Map<String, byte[]> allFiles() {
-        Map<String, byte[]> all = new HashMap<>(dataFiles(files));
+        Map<String, byte[]> all = new TreeMap<>(dataFiles(files));
+        // The server owns the folder, because dynamic reconfiguration writes files next to zoo.cfg.
+        all.put(Place.CONFIG + "/", new byte[0]);
         all.put(configurationFile(), files.text().getBytes(UTF_8));
         all.put(Place.CONFIG + "/" + files.logName(), files.logText().getBytes(UTF_8));
         return all;

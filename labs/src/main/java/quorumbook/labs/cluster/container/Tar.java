@@ -25,7 +25,7 @@ public final class Tar {
 
     private Tar() {}
 
-    /** Files by absolute path, all owned by the user that the servers run as. */
+    /** Files by absolute path, all owned by the user that the servers run as. A path that ends with a slash is a folder. */
     static InputStream of(Map<String, byte[]> files) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
@@ -33,7 +33,7 @@ public final class Tar {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 TarArchiveEntry entry = new TarArchiveEntry(file.getKey().substring(1));
                 entry.setSize(file.getValue().length);
-                entry.setMode(0100644);
+                entry.setMode(entry.isDirectory() ? 040755 : 0100644);
                 entry.setIds(Place.OWNER, Place.OWNER);
                 tar.putArchiveEntry(entry);
                 tar.write(file.getValue());

@@ -68,7 +68,7 @@ final class ClusterGround {
             }
             NodePorts own = NodePorts.reserve(node.software(), ports, clientPorts.preferredFor(node.id()));
             nodes.add(new Node(node, home, new Disk.Own(home.resolve(DATA)), own, pids));
-            if (node.id().kind() == NodeId.Kind.ZK) {
+            if (node.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
                 ensemble.put(node.id(), own.address());
             }
         }
@@ -134,7 +134,7 @@ final class ClusterGround {
     private Map<NodeId, Address> seen(Node viewer) {
         Map<NodeId, Address> seen = new HashMap<>();
         nodes.forEach(node -> seen.put(node.id(), node.ports().address()));
-        if (viewer.id().kind() == NodeId.Kind.ZK && !(spec instanceof HandInstalled)) {
+        if (viewer.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
             seen.putAll(links.seenBy(viewer.id()));
         }
         return seen;

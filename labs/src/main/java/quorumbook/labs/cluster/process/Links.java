@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.Address;
 
@@ -25,6 +27,11 @@ final class Links implements AutoCloseable {
         this.relay = relay;
         this.links = links;
         this.views = views;
+    }
+
+    /** Each server needs its own list of addresses from us. The servers of a reconfigurable ensemble share one list. */
+    static boolean arePossibleIn(ClusterSpec spec) {
+        return !(spec instanceof HandInstalled) && !spec.isReconfigurable();
     }
 
     /** @param servers where each server really listens */

@@ -22,7 +22,6 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
-import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Progress;
@@ -85,7 +84,7 @@ public final class ProcessBackend implements Backend {
         if (Signals.arePossible()) {
             capabilities.add(Capability.PAUSE);
         }
-        if (count(spec, NodeId.Kind.ZK) > 1 && !(spec instanceof HandInstalled)) {
+        if (count(spec, NodeId.Kind.ZK) > 1 && Links.arePossibleIn(spec)) {
             capabilities.add(Capability.ISOLATE_ZOOKEEPER);
             capabilities.add(Capability.CUT_ZOOKEEPER_LINK);
             capabilities.add(Capability.DELAY_ZOOKEEPER_LINK);

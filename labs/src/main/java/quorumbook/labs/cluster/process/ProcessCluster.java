@@ -315,6 +315,10 @@ final class ProcessCluster implements Cluster {
                     "The process runtime cannot cut " + id + " off from its peers: Kafka's nodes tell "
                             + "everybody the same address. Try --runtime containers, or /pause " + id + ".");
         }
+        if (spec().isReconfigurable()) {
+            throw new ClusterException(
+                    "The process runtime cannot isolate the servers of an ensemble with dynamic reconfiguration. Try /pause.");
+        }
         if (!capabilities.contains(capability)) {
             String why = spec() instanceof HandInstalled ? "its links are those that you wrote" : "it has no peers";
             throw new ClusterException("The process runtime cannot cut off " + id + ": " + why + ".");

@@ -74,7 +74,9 @@ final class ZooKeeperReadiness {
         return new Waiting("checking", server.id(), "to serve a client's sync; " + instead);
     }
 
-    private static long voters(List<NodeSpec> nodes) {
-        return nodes.stream().filter(node -> node.duty() == Duty.VOTER).count();
+    private long voters(List<NodeSpec> nodes) {
+        return nodes.stream()
+                .filter(node -> node.duty() == Duty.VOTER && !cluster.spec().isSpare(node.id()))
+                .count();
     }
 }

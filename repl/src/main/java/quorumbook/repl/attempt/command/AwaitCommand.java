@@ -7,10 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
-import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
-import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
@@ -29,32 +28,33 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
     @Override
     public Reply run(AttemptSession session, Words words) throws Exception {
         Cluster cluster = session.attempt().cluster();
+        Members members = Members.of(cluster);
         Instant begun = Instant.now();
-        Eventually.Sight<Observation> sight = settled(session, cluster.spec(), begun);
+        Eventually.Sight<Observation> sight = settled(session, members, begun);
         if (sight.satisfied()) {
             boolean unused = Eventually.holds(
                     REST, () -> session.lab().isAtRest(session.attempt().bench()));
         }
         return sight.satisfied()
-                ? Reply.done(Page.of(Span.plain(sentence(cluster.spec(), sight.value()))))
+                ? Reply.done(Page.of(Span.plain(sentence(members, sight.value()))))
                 : Reply.refused(Message.of(
                         "The servers have not settled after {0} s: {1}. /cluster shows all servers, and /logs NODE shows a server's log.",
                         PATIENCE.toSeconds(),
                         sight.last().map(AwaitCommand::roles).orElse("their state could not be read")));
     }
 
-    private static Eventually.Sight<Observation> settled(AttemptSession session, ClusterSpec spec, Instant begun)
+    private static Eventually.Sight<Observation> settled(AttemptSession session, Members members, Instant begun)
             throws InterruptedException {
         Runnable calm = session.pollFaster();
         try {
             Eventually.Sight<Observation> agreed = Eventually.look(
-                    PATIENCE, () -> seen(session), seen -> seen.at().isAfter(begun) && Settling.isOver(spec, seen));
+                    PATIENCE, () -> seen(session), seen -> seen.at().isAfter(begun) && Settling.isOver(members, seen));
             // Others may write all the time: who has what the leader had then is up to date.
             return agreed.satisfied()
                     ? Eventually.look(
                             PATIENCE,
                             () -> seen(session),
-                            seen -> Settling.isOver(spec, seen) && Settling.haveCaughtUp(agreed.value(), seen))
+                            seen -> Settling.isOver(members, seen) && Settling.haveCaughtUp(agreed.value(), seen))
                     : agreed;
         } finally {
             calm.run();
@@ -67,18 +67,24 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
         return seen.orElseThrow(() -> new IllegalStateException("nothing has been seen yet"));
     }
 
-    private static String sentence(ClusterSpec spec, Observation seen) {
+    private static String sentence(Members members, Observation seen) {
         if (running(seen).isEmpty()) {
             return "No server is running.";
         }
         boolean nobody = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
-        long zooKeepers = running(seen).stream()
-                .filter(server -> server.node().kind() == NodeId.Kind.ZK)
-                .count();
+        long voters = members.votersAmong(
+                running(seen).stream().map(ServerSight::node).toList());
+        boolean allVote = running(seen).stream()
+                .filter(server -> server.role() == Role.LOOKING)
+                .allMatch(server -> members.voters().contains(server.node()));
         return nobody
                 ? Message.of(
-                        "{0}. There is no leader: {1} of {2} servers are not a majority.",
-                        roles(seen), zooKeepers, ZkServerNames.all(spec).size())
+                        allVote
+                                ? "{0}. There is no leader: {1} of {2} servers are not a majority."
+                                : "{0}. There is no leader: {1} of {2} voters are not a majority.",
+                        roles(seen),
+                        voters,
+                        members.voters().size())
                 : roles(seen) + ".";
     }
 

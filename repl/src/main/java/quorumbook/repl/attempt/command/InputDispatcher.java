@@ -20,6 +20,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellLines;
+import quorumbook.repl.input.ZkFileLine;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.InputRunner;
 import quorumbook.repl.page.Page;
@@ -120,7 +121,7 @@ public final class InputDispatcher implements InputRunner {
         return switch (Language.of(input)) {
             case COMMAND -> command(session, input);
             case SHELL -> shell(session, ShellLines.of(input));
-            case ZK_SERVER -> zkServer(session, input);
+            case ZK_SERVER -> ZkFileLine.isOne(input) ? zkFiles(session, input) : zkServer(session, input);
             case ZK -> zk(session, input) ? Turn.DONE : Turn.FAILED;
             case KAFKA -> afterMetadataHasSpread(session, kafka(session, input));
             case JAVA -> javaOrShell(session, input);
@@ -194,6 +195,14 @@ public final class InputDispatcher implements InputRunner {
             session.screen().show(Page.of(Span.faint(translation.message())));
         }
         return dispatch(session, translation.equivalent().get());
+    }
+
+    /** A line that only reads is left out of a submission. */
+    private static Turn zkFiles(AttemptSession session, String input) throws InterruptedException {
+        session.attempt();
+        Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
+        session.interpreters().zkFiles(line, () -> session.recordInput(line.command()));
+        return Turn.DONE;
     }
 
     private Turn zkServer(AttemptSession session, String input) throws InterruptedException {

@@ -105,7 +105,7 @@ final class Gateway {
 
     private void begin(Strand strand, Socket socket, boolean toZooKeeper) throws IOException {
         if (toZooKeeper) {
-            Questions questions = new Questions(socket.getOutputStream());
+            Questions questions = new Questions(new ReconfigFilter(socket.getOutputStream()));
             Answers answers = new Answers(socket.getInputStream(), questions::answered, longAnswers);
             strand.begin(socket, answers, questions);
         } else {

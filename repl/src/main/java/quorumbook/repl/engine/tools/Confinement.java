@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** What a stranger's {@code zk} command may not do, since it runs in this JVM: only what is listed may be done. */
 final class Confinement {
-    /** None of these opens a file of this machine. What is missing: reconfig, which reads one. */
+    /** None of these opens a file of this machine. What is missing: reconfig, which can read one; see {@link ZkReconfig}. */
     private static final Set<String> ALLOWED = Set.of(
             "addWatch",
             "addauth",

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  * print there and ignore the streams that they are given, so a learner's text would reach the terminal of whoever grades it.
  */
 final class StrayPrints implements AutoCloseable {
-    private static final ThreadLocal<StringBuilder> CAPTURED = new ThreadLocal<>();
+    private static final ThreadLocal<StrayPrints> CAPTURED = new ThreadLocal<>();
 
     private final StringBuilder captured = new StringBuilder();
     private final Consumer<String> receiver;
+    private boolean includesPrint;
 
     private StrayPrints(Consumer<String> receiver) {
         this.receiver = receiver;
@@ -22,7 +23,14 @@ final class StrayPrints implements AutoCloseable {
     static StrayPrints to(Consumer<String> receiver) {
         install();
         StrayPrints prints = new StrayPrints(receiver);
-        CAPTURED.set(prints.captured);
+        CAPTURED.set(prints);
+        return prints;
+    }
+
+    /** Captures {@code print} too, so the thread must not write to the screen meanwhile. */
+    static StrayPrints allTo(Consumer<String> receiver) {
+        StrayPrints prints = to(receiver);
+        prints.includesPrint = true;
         return prints;
     }
 
@@ -44,7 +52,7 @@ final class StrayPrints implements AutoCloseable {
         }
     }
 
-    /** Those classes only call {@code println}. A screen calls {@code print}, which always reaches the real stream. */
+    /** Those classes only call {@code println}. A screen calls {@code print}, which only {@link #allTo} captures. */
     private static final class Capturing extends PrintStream {
         private final PrintStream real;
 
@@ -55,16 +63,21 @@ final class StrayPrints implements AutoCloseable {
 
         @Override
         public void print(@Nullable String text) {
-            real.print(text);
+            StrayPrints prints = CAPTURED.get();
+            if (prints != null && prints.includesPrint) {
+                prints.captured.append(text);
+            } else {
+                real.print(text);
+            }
         }
 
         @Override
         public void println(@Nullable String line) {
-            StringBuilder captured = CAPTURED.get();
-            if (captured == null) {
+            StrayPrints prints = CAPTURED.get();
+            if (prints == null) {
                 real.println(line);
             } else {
-                captured.append(line).append('\n');
+                prints.captured.append(line).append('\n');
             }
         }
 

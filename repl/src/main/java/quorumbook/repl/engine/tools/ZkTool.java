@@ -16,6 +16,8 @@ import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.cli.CliCommand;
 import org.apache.zookeeper.cli.CliException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.cluster.Trouble;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
 
@@ -38,6 +40,7 @@ public final class ZkTool implements AutoCloseable {
     private volatile Optional<ZkSession> session = Optional.empty();
     private volatile boolean printsWatches = true;
     private volatile boolean confined;
+    private volatile Optional<ZkReconfig> reconfig = Optional.empty();
 
     /** Loads a hundred classes, which the way to the first prompt does without. */
     private static final class Known {
@@ -65,6 +68,12 @@ public final class ZkTool implements AutoCloseable {
             disconnect();
             addresses = connectString;
         }
+    }
+
+    /** The same for the ensemble of an attempt, which {@code reconfig} may change if the exercise allows it. */
+    public void connect(Bench bench) {
+        connect(bench.cluster().connectString());
+        reconfig = bench.cluster().spec().isReconfigurable() ? Optional.of(new ZkReconfig(bench)) : Optional.empty();
     }
 
     /** Ends the session. */
@@ -146,6 +155,22 @@ public final class ZkTool implements AutoCloseable {
     }
 
     private int run(String line, List<String> words) throws InterruptedException {
+        List<String> command =
+                words.get(0).equals("-server") && words.size() > 2 ? words.subList(2, words.size()) : words;
+        if (reconfig.isEmpty() || !command.get(0).equals("reconfig")) {
+            return runAsTyped(line, words);
+        }
+        history.add(line.strip());
+        CliCommand cli = Known.COMMANDS.ofServers("reconfig").orElseThrow();
+        return reconfig.get().run(command, (translated, own) -> {
+            if (!own.awaitConnected(LONGEST_WAIT)) {
+                throw new Trouble("The leader has not answered. That is not your fault; try it again.");
+            }
+            return execute(cli, translated, own);
+        });
+    }
+
+    private int runAsTyped(String line, List<String> words) throws InterruptedException {
         Optional<String> refusal = confined ? Confinement.refusal(words, addresses) : Optional.empty();
         if (refusal.isPresent()) {
             return failed(refusal.get());

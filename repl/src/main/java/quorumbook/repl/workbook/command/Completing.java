@@ -13,6 +13,7 @@ import quorumbook.repl.attempt.command.Nodes;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.attempt.command.ZkServerScript;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ZkFileLine;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.workbook.Workbook;
 
@@ -125,6 +126,9 @@ final class Completing {
     }
 
     private List<Suggestion> zkServer(String before, int word) {
+        if (ZkFileLine.isOne(before)) {
+            return List.of();
+        }
         List<String> typed = new Words(before.substring(0, word)).all();
         if (typed.isEmpty()) {
             return beginningWith(Stream.of("zkServer.sh"), before.substring(word), word);
