@@ -179,7 +179,7 @@ public final class AttemptSession {
         Attempt attempt = attempt();
         noteZooKeeperSessions();
         // The grader runs no jobs, and a consumer could take records or partitions from the trial.
-        interpreters().jobs().stopAll();
+        interpreters().tools().jobs().stopAll();
         screen().busy("checking");
         attempt.bench().tell(phase -> screen().busy(Message.of("checking: {0}", phase)));
         CheckListener around = host.checkListener();

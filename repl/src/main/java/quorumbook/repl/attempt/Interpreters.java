@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.repl.engine.Completeness;
 import quorumbook.repl.engine.Connections;
@@ -21,15 +20,10 @@ import quorumbook.repl.engine.Result;
 import quorumbook.repl.engine.Variable;
 import quorumbook.repl.engine.WarmPool;
 import quorumbook.repl.engine.jvm.ProcessGround;
-import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.engine.tools.KafkaTools;
 import quorumbook.repl.engine.tools.Pipes;
 import quorumbook.repl.engine.tools.ToolFiles;
-import quorumbook.repl.engine.tools.ZkFileTools;
 import quorumbook.repl.engine.tools.ZkTool;
-import quorumbook.repl.input.Pipeline;
-import quorumbook.repl.input.ShellCommand;
-import quorumbook.repl.input.ZkFileLine;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -49,29 +43,12 @@ public final class Interpreters implements AutoCloseable {
     private final Supplier<LearnerJava> opening;
     private final WarmPool pool;
     private final LearnerPrograms programs;
-    private final Tools tools;
-    private final ZkTool zk;
-    private final KafkaTools kafka;
-    private final BackgroundJobs jobs;
+    private final CommandLineTools tools;
     private final Supplier<Optional<String>> unstarted;
     private final Optional<Sandbox> sandbox;
     private Optional<LearnerJava> java = Optional.empty();
     private Optional<Attempt> connected = Optional.empty();
-    private volatile Running running = Running.NONE;
-
-    /** The interpreter that is running an input. */
-    private enum Running {
-        NONE,
-        JAVA,
-        ZK,
-        KAFKA
-    }
-
-    /**
-     * @param pipes the output of both tools
-     * @param copies where brokers' files are copied to for a tool; empty if the tools cannot read this machine's files
-     */
-    private record Tools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copies) {}
+    private volatile boolean javaIsRunning;
 
     /** @param unstarted why one of the JVMs did not start, if one did not */
     private Interpreters(
@@ -79,7 +56,7 @@ public final class Interpreters implements AutoCloseable {
             WarmPool pool,
             Supplier<LearnerJava> opening,
             Supplier<Optional<String>> unstarted,
-            Tools tools,
+            CommandLineTools tools,
             Optional<Sandbox> sandbox) {
         this.sandbox = sandbox;
         this.screen = screen;
@@ -88,9 +65,6 @@ public final class Interpreters implements AutoCloseable {
         this.unstarted = unstarted;
         this.programs = new LearnerPrograms(pool, this::openJava);
         this.tools = tools;
-        this.zk = tools.zk();
-        this.kafka = tools.kafka();
-        this.jobs = new BackgroundJobs(new ScreenOutput(screen), kafka::inAnotherJvm);
     }
 
     /** Each interpreter starts when it is first used. */
@@ -115,7 +89,7 @@ public final class Interpreters implements AutoCloseable {
                 station.warmPool(),
                 () -> LearnerJava.open(LearnerArchive.settings().on(ground), output),
                 ground::trouble,
-                new Tools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies)),
+                new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
                 Optional.empty());
     }
 
@@ -137,7 +111,7 @@ public final class Interpreters implements AutoCloseable {
                 WarmPool.of(sandbox.settings()),
                 () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
                 sandbox.ground()::trouble,
-                new Tools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty()),
+                new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),
                 Optional.of(sandbox));
     }
 
@@ -191,7 +165,6 @@ public final class Interpreters implements AutoCloseable {
         if (connected.filter(attempt::equals).isPresent()) {
             return;
         }
-        String brokers = attempt.cluster().bootstrapServers();
         // Before any JVM runs: what it has is settled when it starts.
         sandbox.ifPresent(each -> each.connect(attempt));
         connected = Optional.of(attempt);
@@ -201,8 +174,7 @@ public final class Interpreters implements AutoCloseable {
                         Reach.brokers(attempt.cluster()),
                         attempt.bench().clock()));
         java.ifPresent(open -> open.connect(connected.map(Reach::of).orElse(Connections.none())));
-        zk.connect(attempt.bench());
-        kafka.connect(brokers);
+        tools.connect(attempt);
     }
 
     private synchronized LearnerJava openJava() {
@@ -222,9 +194,8 @@ public final class Interpreters implements AutoCloseable {
     synchronized void disconnect() {
         if (connected.isPresent()) {
             connected = Optional.empty();
-            jobs.stopAll();
             programs.endAll();
-            zk.disconnect();
+            tools.disconnect();
             java.ifPresent(open -> {
                 open.connect(Connections.none());
                 open.restart();
@@ -248,11 +219,11 @@ public final class Interpreters implements AutoCloseable {
 
     /** Runs Java without showing its results. */
     public Evaluation define(String source) {
-        running = Running.JAVA;
+        javaIsRunning = true;
         try {
             return openJava().evaluate(source);
         } finally {
-            running = Running.NONE;
+            javaIsRunning = false;
         }
     }
 
@@ -265,106 +236,20 @@ public final class Interpreters implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs {@code zk …}; tells whether it succeeded.
-     *
-     * @throws Trouble if it did not since no server answered, though all run
-     */
-    public boolean zk(Pipeline line) throws InterruptedException {
-        running = Running.ZK;
-        try {
-            int status = tools.pipes().run(line, () -> zk.run(line.command().replaceFirst("^zk\\s+", "")), () -> {});
-            if (status == ZkTool.UNANSWERED
-                    && connected
-                            .map(Attempt::cluster)
-                            .filter(Trouble::isSilenceOf)
-                            .isPresent()) {
-                throw new Trouble("All servers run, and yet none has answered. That is not your fault; try it again.");
-            }
-            return status == 0;
-        } finally {
-            running = Running.NONE;
-        }
-    }
-
-    /** Runs a {@link ZkFileLine}, and then {@code whenChanged} if it has changed a file. */
-    public void zkFiles(Pipeline line, Runnable whenChanged) throws InterruptedException {
-        print(
-                line,
-                () -> new ZkFileTools(connected.orElseThrow(), tools.copies())
-                        .run(ZkFileLine.parse(line.command()), whenChanged));
-    }
-
-    /** A command that the prompt runs itself, and that returns its output. */
-    @FunctionalInterface
-    public interface BuiltIn {
-        List<String> run() throws InterruptedException;
-    }
-
-    /** Runs the command, and sends its output through the line's filters as a tool's output is sent. */
-    public void print(Pipeline line, BuiltIn command) throws InterruptedException {
-        Pipes.Tool printing = () -> {
-            command.run().forEach(each -> tools.pipes().out(each + "\n"));
-            return 0;
-        };
-        tools.pipes().run(line, printing, () -> {});
-    }
-
-    /** The lines that the command line gives its tool, from a file or from itself. */
-    public Optional<List<String>> input(Pipeline line) {
-        return tools.pipes().input(line);
-    }
-
-    /**
-     * Runs {@code kafka-… …}; tells whether it succeeded.
-     *
-     * @param input empty if the learner is to type it
-     */
-    public boolean kafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
-        ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
-        running = Running.KAFKA;
-        try {
-            return tools.pipes().run(line, () -> kafka.run(command), kafka::outputIsEnough) == 0;
-        } finally {
-            running = Running.NONE;
-        }
-    }
-
-    /** For the prompt only: a job may write files of this machine. */
-    public BackgroundJobs jobs() {
-        return jobs;
-    }
-
-    private String withBrokerFiles(String command) {
-        if (!BrokerFiles.areNamedIn(command)) {
-            return command;
-        }
-        Path copies = tools.copies()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("A submission in the sandbox cannot read a broker's files."));
-        return BrokerFiles.copied(command, connected.orElseThrow().cluster(), copies);
-    }
-
-    /** The lines that somebody typed to Kafka's last tool while it ran; given only once. */
-    public List<String> typedToTool() {
-        return kafka.takeTyped();
+    public CommandLineTools tools() {
+        return tools;
     }
 
     /** Stops what is running; tells whether there was anything that stops in its own way. */
     public boolean interrupt() {
-        switch (running) {
-            case JAVA:
-                return java.map(LearnerJava::interrupt).orElse(false);
-            case KAFKA:
-                return kafka.interrupt();
-            default:
-                return false;
-        }
+        return javaIsRunning ? java.map(LearnerJava::interrupt).orElse(false) : tools.interrupt();
     }
 
     /** The ids of the ZooKeeper sessions that the learner has open. */
     public List<OptionalLong> sessions() {
-        return List.of(zk.session(), java.map(LearnerJava::zooKeeperSession).orElse(OptionalLong.empty()));
+        return List.of(
+                tools.zooKeeperSession(),
+                java.map(LearnerJava::zooKeeperSession).orElse(OptionalLong.empty()));
     }
 
     public List<Variable> variables() {
@@ -405,15 +290,13 @@ public final class Interpreters implements AutoCloseable {
 
     /** What can be typed next in each. */
     public Vocabulary vocabulary() {
-        return new Vocabulary(this::openJava, zk, kafka);
+        return tools.vocabulary(this::openJava);
     }
 
     @Override
     public void close() {
-        jobs.close();
         programs.close();
-        zk.close();
-        kafka.close();
+        tools.close();
         java.ifPresent(LearnerJava::close);
         if (sandbox.isPresent()) {
             // Its JVMs hold this stranger's limits; those of a user are handed on.

@@ -42,6 +42,7 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
         Placeholders placeholders = Placeholders.of(cluster, node);
         if (arguments.size() == 2) {
             session.interpreters()
+                    .tools()
                     .print(line, () -> cluster.configuration(node).lines().toList());
             boolean relayed = node.kind() == NodeId.Kind.ZK
                     && !(cluster.spec() instanceof HandInstalled)

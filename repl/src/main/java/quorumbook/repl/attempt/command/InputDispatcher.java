@@ -201,7 +201,7 @@ public final class InputDispatcher implements InputRunner {
     private static Turn zkFiles(AttemptSession session, String input) throws InterruptedException {
         session.attempt();
         Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        session.interpreters().zkFiles(line, () -> session.recordInput(line.command()));
+        session.interpreters().tools().zkFiles(line, () -> session.recordInput(line.command()));
         return Turn.DONE;
     }
 
@@ -248,7 +248,7 @@ public final class InputDispatcher implements InputRunner {
         } else if (commands.isSubmission()) {
             throw new IllegalArgumentException(Message.of("{0} is not allowed in a submission.", line.command()));
         }
-        boolean succeeded = session.interpreters().zk(line);
+        boolean succeeded = session.interpreters().tools().zk(line);
         if (succeeded) {
             HardQuotas.note(command, session.lab().cluster())
                     .ifPresent(note -> session.screen().show(Page.of(Span.warning(note))));
@@ -262,6 +262,7 @@ public final class InputDispatcher implements InputRunner {
         }
         Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
         int number = session.interpreters()
+                .tools()
                 .jobs()
                 .start(line, session.attempt().cluster().bootstrapServers());
         session.screen()
@@ -281,15 +282,15 @@ public final class InputDispatcher implements InputRunner {
             return true;
         }
         Pipeline line = Pipeline.parse(input, text -> Variables.expand(session, text));
-        Optional<List<String>> lines = session.interpreters().input(line);
+        Optional<List<String>> lines = session.interpreters().tools().input(line);
         session.recordInput(input);
         if (line.inputFile().isPresent()) {
             session.typed().inlineInput(line.command(), lines.orElseThrow());
         }
         try {
-            return session.interpreters().kafka(line, lines.map(all -> withValues(all, session.given())));
+            return session.interpreters().tools().kafka(line, lines.map(all -> withValues(all, session.given())));
         } finally {
-            session.typed().toProgram(session.interpreters().typedToTool());
+            session.typed().toProgram(session.interpreters().tools().typedToTool());
         }
     }
 

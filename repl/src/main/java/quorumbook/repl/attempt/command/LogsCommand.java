@@ -50,7 +50,7 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
         if (line.filters().isEmpty() && line.outputFile().isEmpty()) {
             return shown(words.first(), read(session, words, USUAL));
         }
-        session.interpreters().print(line, () -> read(session, words, SEARCHED));
+        session.interpreters().tools().print(line, () -> read(session, words, SEARCHED));
         return Reply.done(Page.empty());
     }
 

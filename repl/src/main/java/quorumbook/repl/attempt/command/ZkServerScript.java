@@ -51,7 +51,7 @@ public final class ZkServerScript {
         Cluster cluster = session.attempt().cluster();
         List<NodeId> servers = servers(line, cluster.spec());
         List<String> notes = new ArrayList<>();
-        session.interpreters().print(pipeline, () -> {
+        session.interpreters().tools().print(pipeline, () -> {
             if (!line.action().equals("status")) {
                 return control(line.action(), servers.get(0));
             }

@@ -18,9 +18,7 @@ import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Invitation;
-import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
-import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.net.tls.PinnedTrust;
 import quorumbook.repl.page.Page;
@@ -273,29 +271,9 @@ final class Connection {
         connected = true;
         if (!joined.isDone()) {
             problem = Optional.empty();
-            joined.complete(greeting(welcome, joining));
+            joined.complete(Greeting.of(welcome, joining, membership.name(), hasExercise));
         }
         return welcome;
-    }
-
-    private Outcome greeting(Welcome welcome, boolean joining) {
-        String name = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
-        if (!joining) {
-            String sentence = "Connected to your class as " + name + ". /join shows what is shared; /leave stops it.";
-            return new Outcome(true, Page.of(Span.faint(sentence)));
-        }
-        Outcome greeting = Outcome.done("You have joined the class as " + name + ".");
-        if (name.startsWith(membership.name() + " (")) {
-            greeting = greeting.withWarning(
-                    "That name was taken, so yours has a number. If you have joined from another computer, ask your teacher to merge your two rows.");
-        }
-        Optional<String> missing =
-                welcome.exercises().stream().filter(hasExercise.negate()).findFirst();
-        return missing.isEmpty()
-                ? greeting
-                : greeting.withWarning("The class has exercises that this workbook lacks, such as "
-                        + SafeText.line(missing.get(), Limits.NAME_LENGTH)
-                        + ". Ask your teacher which --course to use.");
     }
 
     /** Ends only with an exception. */

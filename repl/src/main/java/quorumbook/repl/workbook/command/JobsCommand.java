@@ -19,7 +19,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
 
     @Override
     public Reply run(AttemptSession session, Words words) {
-        BackgroundJobs jobs = session.interpreters().jobs();
+        BackgroundJobs jobs = session.interpreters().tools().jobs();
         if (!words.text().matches("(?:stop(?:\\s+\\d{1,9})?)?")) {
             return Reply.refused("Type /jobs to list the jobs, /jobs stop 1 to end one, or /jobs stop to end all.");
         }

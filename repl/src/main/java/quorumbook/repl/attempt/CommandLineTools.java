@@ -1,0 +1,147 @@
+package quorumbook.repl.attempt;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.repl.engine.LearnerJava;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.tools.BackgroundJobs;
+import quorumbook.repl.engine.tools.KafkaTools;
+import quorumbook.repl.engine.tools.Pipes;
+import quorumbook.repl.engine.tools.ZkFileTools;
+import quorumbook.repl.engine.tools.ZkTool;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellCommand;
+import quorumbook.repl.input.ZkFileLine;
+
+/** ZooKeeper's shell and Kafka's tools, with the pipes and background jobs of their command lines. */
+public final class CommandLineTools {
+    private final ZkTool zk;
+    private final KafkaTools kafka;
+    private final Pipes pipes;
+    private final Optional<Path> copies;
+    private final BackgroundJobs jobs;
+    private volatile Optional<Attempt> connected = Optional.empty();
+    private volatile boolean kafkaIsRunning;
+
+    /** @param copies where servers' files are copied to for a tool; empty if the tools cannot read this machine's files */
+    CommandLineTools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copies, Output screen) {
+        this.zk = zk;
+        this.kafka = kafka;
+        this.pipes = pipes;
+        this.copies = copies;
+        this.jobs = new BackgroundJobs(screen, kafka::inAnotherJvm);
+    }
+
+    void connect(Attempt attempt) {
+        connected = Optional.of(attempt);
+        zk.connect(attempt.bench());
+        kafka.connect(attempt.cluster().bootstrapServers());
+    }
+
+    void disconnect() {
+        connected = Optional.empty();
+        jobs.stopAll();
+        zk.disconnect();
+    }
+
+    /**
+     * Runs {@code zk …}; tells whether it succeeded.
+     *
+     * @throws Trouble if it did not since no server answered, though all run
+     */
+    public boolean zk(Pipeline line) throws InterruptedException {
+
+        int status = pipes.run(line, () -> zk.run(line.command().replaceFirst("^zk\\s+", "")), () -> {});
+        if (status == ZkTool.UNANSWERED
+                && connected.map(Attempt::cluster).filter(Trouble::isSilenceOf).isPresent()) {
+            throw new Trouble("All servers run, and yet none has answered. That is not your fault; try it again.");
+        }
+        return status == 0;
+    }
+
+    /** Runs a {@link ZkFileLine}, and then {@code whenChanged} if it has changed a file. */
+    public void zkFiles(Pipeline line, Runnable whenChanged) throws InterruptedException {
+        print(
+                line,
+                () -> new ZkFileTools(connected.orElseThrow(), copies)
+                        .run(ZkFileLine.parse(line.command()), whenChanged));
+    }
+
+    /** A command that the prompt runs itself, and that returns its output. */
+    @FunctionalInterface
+    public interface BuiltIn {
+        List<String> run() throws InterruptedException;
+    }
+
+    /** Runs the command, and sends its output through the line's filters as a tool's output is sent. */
+    public void print(Pipeline line, BuiltIn command) throws InterruptedException {
+        Pipes.Tool printing = () -> {
+            command.run().forEach(each -> pipes.out(each + "\n"));
+            return 0;
+        };
+        pipes.run(line, printing, () -> {});
+    }
+
+    /** The lines that the command line gives its tool, from a file or from itself. */
+    public Optional<List<String>> input(Pipeline line) {
+        return pipes.input(line);
+    }
+
+    /**
+     * Runs {@code kafka-… …}; tells whether it succeeded.
+     *
+     * @param input empty if the learner is to type it
+     */
+    public boolean kafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
+        ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
+        kafkaIsRunning = true;
+        try {
+            return pipes.run(line, () -> kafka.run(command), kafka::outputIsEnough) == 0;
+        } finally {
+            kafkaIsRunning = false;
+        }
+    }
+
+    /** For the prompt only: a job may write files of this machine. */
+    public BackgroundJobs jobs() {
+        return jobs;
+    }
+
+    private String withBrokerFiles(String command) {
+        if (!BrokerFiles.areNamedIn(command)) {
+            return command;
+        }
+        Path folder = copies.orElseThrow(
+                () -> new IllegalArgumentException("A submission in the sandbox cannot read a broker's files."));
+        return BrokerFiles.copied(command, connected.orElseThrow().cluster(), folder);
+    }
+
+    /** The lines that somebody typed to Kafka's last tool while it ran; given only once. */
+    public List<String> typedToTool() {
+        return kafka.takeTyped();
+    }
+
+    /** Returns whether a Kafka tool was running. ZooKeeper's shell stops when its thread is interrupted. */
+    boolean interrupt() {
+        return kafkaIsRunning && kafka.interrupt();
+    }
+
+    OptionalLong zooKeeperSession() {
+        return zk.session();
+    }
+
+    Vocabulary vocabulary(Supplier<LearnerJava> java) {
+        return new Vocabulary(java, zk, kafka);
+    }
+
+    void close() {
+        jobs.close();
+        zk.close();
+        kafka.close();
+    }
+}

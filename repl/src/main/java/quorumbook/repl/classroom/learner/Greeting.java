@@ -1,0 +1,34 @@
+package quorumbook.repl.classroom.learner;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.classroom.protocol.Welcome;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** What a learner is told when their workbook has connected to the class. */
+final class Greeting {
+    private Greeting() {}
+
+    static Outcome of(Welcome welcome, boolean joining, String typedName, Predicate<String> hasExercise) {
+        String name = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
+        if (!joining) {
+            String sentence = "Connected to your class as " + name + ". /join shows what is shared; /leave stops it.";
+            return new Outcome(true, Page.of(Span.faint(sentence)));
+        }
+        Outcome greeting = Outcome.done("You have joined the class as " + name + ".");
+        if (name.startsWith(typedName + " (")) {
+            greeting = greeting.withWarning(
+                    "That name was taken, so yours has a number. If you have joined from another computer, ask your teacher to merge your two rows.");
+        }
+        Optional<String> missing =
+                welcome.exercises().stream().filter(hasExercise.negate()).findFirst();
+        return missing.isEmpty()
+                ? greeting
+                : greeting.withWarning("The class has exercises that this workbook lacks, such as "
+                        + SafeText.line(missing.get(), Limits.NAME_LENGTH)
+                        + ". Ask your teacher which --course to use.");
+    }
+}
