@@ -168,7 +168,7 @@ class TeacherPageIT {
             ben.raiseHand(new HelpRequest("second", List.of("<img src=x>")));
             open(teacher, "", 1280);
 
-            tabTo("lower-2");
+            tabTo("answer-2");
             press("Tab", 9, "");
             press("Enter", 13, "\r");
             ana.lowerHand();

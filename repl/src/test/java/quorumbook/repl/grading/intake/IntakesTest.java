@@ -71,7 +71,7 @@ class IntakesTest {
                 .containsOnly(
                         new Handed.Unopened("Only zip, 7z and tar.gz are opened. Unpack dave.rar, and grade again."));
         assertThat(intakes.learners().get(3).remarks())
-                .contains("Only zip and tar.gz are opened. Unpack it, and grade again.");
+                .contains("Only zip, 7z and tar.gz are opened. Unpack dave.rar, and grade again.");
         assertThat(intakes.remarks())
                 .singleElement()
                 .asString()
