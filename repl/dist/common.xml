@@ -25,6 +25,7 @@
             <outputDirectory>.</outputDirectory>
             <includes>
                 <include>README.md</include>
+                <include>README.zh-CN.md</include>
                 <include>CHANGELOG.md</include>
                 <include>CONTRIBUTING.md</include>
                 <include>LICENSE</include>
