@@ -55,6 +55,7 @@ tracks:
           - {name: later-election, difficulty: medium, minutes: 25}
           - {name: epoch-beats-zxid, difficulty: medium, minutes: 15}
           - {name: quorum-loss, difficulty: medium, minutes: 30}
+          - {name: sync, difficulty: medium, minutes: 15}
       - title: What ZooKeeper is used for
         lessons:
           - {name: naming, difficulty: medium, minutes: 30}

@@ -48,6 +48,7 @@ import quorumbook.labs.zookeeper.quorumloss.QuorumLoss;
 import quorumbook.labs.zookeeper.rollingrestart.RollingRestart;
 import quorumbook.labs.zookeeper.sessions.SessionsAndExpiry;
 import quorumbook.labs.zookeeper.sizelimit.SizeLimit;
+import quorumbook.labs.zookeeper.sync.Sync;
 import quorumbook.labs.zookeeper.tree.Tree;
 
 /** Every lab there is, written down: what is not in this list does not exist. */
@@ -76,6 +77,7 @@ public final class Catalogue {
             new MissedEvents(),
             new PersistentWatches(),
             new QuorumLoss(),
+            new Sync(),
             new LeaderFencing(),
             new FirstClient(),
             new TopicsAndOrder(),

@@ -1,0 +1,3 @@
+// caught by: read-works
+// Hands in the starter file.
+// the starter file

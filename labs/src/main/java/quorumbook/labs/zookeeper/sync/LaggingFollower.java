@@ -1,0 +1,191 @@
+package quorumbook.labs.zookeeper.sync;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Ensembles;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.program.Reach;
+
+/**
+ * The scenarios, in which the program reads from one follower. The follower is isolated until a request waits for the leader, so no
+ * amount of sleeping or reading again gets a newer value.
+ *
+ * @param writer a client of the leader
+ * @param witness a client of the follower, which proves that it lags
+ */
+record LaggingFollower(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
+    private static final String MISSING = "null";
+    private static final Pattern OUTSTANDING = Pattern.compile("Outstanding: [1-9]");
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofMillis(50);
+    /** A request that the follower answers by itself is not outstanding for so many intervals in a row. */
+    private static final int LOOKS = 4;
+
+    static LaggingFollower in(Trial trial) throws Exception {
+        Cluster cluster = trial.cluster();
+        Ensembles.repair(cluster);
+        NodeId leader = Ensembles.awaitLeader(cluster);
+        NodeId follower = NodeId.zk(leader.number() == 1 ? 2 : 1);
+        return new LaggingFollower(
+                follower,
+                trial.client(cluster.client(leader).toString()),
+                trial.client(cluster.client(follower).toString()));
+    }
+
+    void upToDate(Case run) throws Exception {
+        String path = run.freshZnode("price") + "/tea";
+        Worker reader = reader(run);
+        reader.expect(read(path), MISSING);
+        run.step("another client creates the znode", () -> {
+            create(path, "10");
+            witness.sync(path);
+        });
+        run.disturb(reader, Disturbance.change("another client deletes the znode", () -> {
+            writer.delete(path, -1);
+            witness.sync(path);
+        }));
+        String result = reader.call(read(path));
+        run.stopDisturbing();
+        run.expect(
+                result.equals("10") || (run.wasDisturbed() && result.equals(MISSING)),
+                "readLatest(…) returns {0}, or null once the znode is deleted",
+                "it returned {1}",
+                "10",
+                result);
+        expectNoWrite(run, reader);
+    }
+
+    void emptyData(Case run) throws Exception {
+        String path = run.freshZnode("price");
+        String result = reader(run).call(read(path));
+        run.expect(
+                result.isEmpty(),
+                "readLatest(…) returns an empty string for a znode whose data has 0 bytes",
+                "it returned {0}",
+                result);
+    }
+
+    void lagging(Case run) throws Exception {
+        String path = run.freshZnode("price") + "/tea";
+        create(path, "10");
+        Worker reader = reader(run);
+        reader.expect(read(path), "10");
+        readAfter(
+                run,
+                reader,
+                path,
+                () -> run.step(
+                        "another client sets the znode to 12", () -> writer.setData(path, "12".getBytes(UTF_8), -1)));
+        readAfter(run, reader, path, () -> run.step("another client deletes the znode", () -> writer.delete(path, -1)));
+        readAfter(
+                run,
+                reader,
+                path,
+                () -> run.step("another client creates the znode with 15", () -> create(path, "15")));
+        // The new znode has the same version as the old one.
+        readAfter(
+                run,
+                reader,
+                path,
+                () -> run.step("another client deletes the znode, and creates it with 18", () -> {
+                    writer.delete(path, -1);
+                    create(path, "18");
+                }));
+        expectNoWrite(run, reader);
+    }
+
+    private void readAfter(Case run, Worker reader, String path, Trial.Action write) throws Exception {
+        witness.sync(path);
+        run.step("the reader's server, {0}, begins to lag", () -> run.cluster().isolate(follower), follower);
+        try {
+            write.run();
+            if (value(witness, path).equals(value(writer, path))) {
+                throw new ClusterException("The isolated follower has received the write, so no read could be stale.");
+            }
+            reader.start(read(path));
+            awaitRequestToLeader(run.cluster(), reader);
+        } finally {
+            run.cluster().rejoin(follower);
+        }
+        String result = reader.awaitReturn();
+        String latest = value(writer, path);
+        run.expect(
+                result.equals(latest),
+                "readLatest(…) returns {0}, because that write was acknowledged before the call",
+                "it returned {1}",
+                latest,
+                result);
+    }
+
+    /** Also ends with the call. Asking the server covers every way to wait for the leader, such as opening a session. */
+    private void awaitRequestToLeader(Cluster cluster, Worker reader) throws InterruptedException {
+        AtomicInteger inARow = new AtomicInteger();
+        Eventually.look(
+                Worker.CALL_TIMEOUT,
+                INTERVAL,
+                () -> {
+                    boolean waits = OUTSTANDING
+                            .matcher(FourLetterWords.ask("srvr", follower, cluster.client(follower), TIMEOUT))
+                            .find();
+                    return inARow.updateAndGet(count -> waits ? count + 1 : 0);
+                },
+                count -> count >= LOOKS || reader.end().isPresent());
+    }
+
+    private static void expectNoWrite(Case run, Worker reader) throws Exception {
+        List<String> writes = run.requests(reader).stream()
+                .filter(LaggingFollower::isWrite)
+                .map(Event.Requested::operation)
+                .distinct()
+                .toList();
+        run.charge(
+                Sync.NO_WRITE,
+                () -> run.expect(writes.isEmpty(), "readLatest(…) sends no write", "it sent {0}", writes));
+    }
+
+    private static boolean isWrite(Event.Requested request) {
+        return request.operation().equals("multi")
+                ? request.details().matches(".*\\b(create|delete|setData) .*")
+                : List.of("create", "delete", "setData", "setACL").contains(request.operation());
+    }
+
+    /** Its session is opened after the writes so far, so the follower has applied them. */
+    private Worker reader(Case run) {
+        Worker worker = run.worker("reader");
+        return worker.connectTo(new Reach(worker.link(follower).endpoint().toString(), ""));
+    }
+
+    private static Call read(String path) {
+        return Call.of("readLatest", path).as("java.util.Objects.toString({0})");
+    }
+
+    private void create(String path, String data) throws KeeperException, InterruptedException {
+        writer.create(path, data.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private static String value(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        try {
+            return new String(client.getData(path, false, null), UTF_8);
+        } catch (KeeperException.NoNodeException e) {
+            return MISSING;
+        }
+    }
+}
