@@ -56,6 +56,7 @@ tracks:
           - {name: epoch-beats-zxid, difficulty: medium, minutes: 15}
           - {name: quorum-loss, difficulty: medium, minutes: 30}
           - {name: sync, difficulty: medium, minutes: 15}
+          - {name: reconfig, difficulty: medium, minutes: 15}
       - title: What ZooKeeper is used for
         lessons:
           - {name: naming, difficulty: medium, minutes: 30}

@@ -45,6 +45,7 @@ import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
 import quorumbook.labs.zookeeper.persistentwatches.PersistentWatches;
 import quorumbook.labs.zookeeper.quorumloss.QuorumLoss;
+import quorumbook.labs.zookeeper.reconfig.Reconfig;
 import quorumbook.labs.zookeeper.rollingrestart.RollingRestart;
 import quorumbook.labs.zookeeper.sessions.SessionsAndExpiry;
 import quorumbook.labs.zookeeper.sizelimit.SizeLimit;
@@ -78,6 +79,7 @@ public final class Catalogue {
             new PersistentWatches(),
             new QuorumLoss(),
             new Sync(),
+            new Reconfig(),
             new LeaderFencing(),
             new FirstClient(),
             new TopicsAndOrder(),

@@ -1,0 +1,168 @@
+package quorumbook.labs.zookeeper.reconfig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+import static quorumbook.labs.kit.Verdicts.unknownThen;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Actions;
+import quorumbook.labs.kit.Ensembles;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Load;
+import quorumbook.labs.kit.Znodes;
+import quorumbook.labs.observe.Members;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.probe.EnsembleProbe;
+import quorumbook.labs.probe.MembersProbe;
+
+/** The learner replaces two of three servers, including the leader, and keeps the ensemble able to lose a voter. */
+public final class Reconfig extends Exercise {
+    private static final Ensemble SERVERS = Ensemble.of(3).reconfigurable(2).stopped();
+    private static final NodeId LEADER = NodeId.zk(2);
+    private static final List<NodeId> GOAL = List.of(NodeId.zk(3), NodeId.zk(4), NodeId.zk(5));
+    private static final Set<Verb> TAKE_DOWN =
+            Set.of(Verb.STOPPED, Verb.KILLED, Verb.RESTARTED, Verb.PAUSED, Verb.ISOLATED);
+
+    public Reconfig() {
+        super(named("zookeeper/reconfig")
+                .on(SERVERS)
+                .given(draw -> draw.word("counter", "/counter-"))
+                .setUp(Reconfig::setUp)
+                .inspect(Reconfig::inspect));
+    }
+
+    private static void setUp(Bench bench) throws Exception {
+        Ensembles.start(bench.cluster(), LEADER, NodeId.zk(1), LEADER);
+        Ensembles.start(bench.cluster(), LEADER, NodeId.zk(3));
+        String path = bench.given().value("counter");
+        Znodes.recreate(bench, path, "0");
+        ZooKeeper client = new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {});
+        Load.start(
+                bench,
+                client,
+                number -> client.setData(path, Long.toString(number).getBytes(UTF_8), -1));
+    }
+
+    private static List<Event> inspect(Bench bench) throws InterruptedException {
+        MembersProbe.Settled settled = MembersProbe.await(bench.cluster());
+        if (settled.observation().leader().isPresent()) {
+            // So that the last gap is over, and is counted.
+            Load.of(bench).awaitWrite(Duration.ofSeconds(5));
+        }
+        Instant now = bench.clock().instant();
+        List<Event> seen = new ArrayList<>(Load.of(bench).totals(now));
+        seen.add(MembersProbe.MEMBERS.event(now, settled.members()));
+        seen.add(new Event.Observed(now, settled.observation()));
+        return seen;
+    }
+
+    @Override
+    public List<String> measurements(History history) {
+        return Load.describe(history);
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        return firstRisk(Evidence.of(history))
+                .map(any ->
+                        "After one of your steps, the ensemble could not have survived the failure of one more voter.");
+    }
+
+    @Override
+    public List<Check> checks() {
+        String replaced = "members-were-replaced";
+        return List.of(
+                check(replaced, "zk3, zk4 and zk5 are the only members, and all vote", Reconfig::membersWereReplaced),
+                check("only-the-members-run", "the members run, and zk1 and zk2 are stopped", Reconfig::onlyMembersRun)
+                        .after(replaced),
+                check(
+                                "one-failure-was-always-tolerated",
+                                "one more voter could have failed at any time",
+                                Reconfig::failureWasTolerated)
+                        .after(replaced));
+    }
+
+    private static Verdict membersWereReplaced(Evidence evidence) {
+        Members members = evidence.get(MembersProbe.MEMBERS);
+        return members.equals(new Members(GOAL, List.of()))
+                ? pass("the voters are {0}", GOAL)
+                : evidence.expected("the voters are {0}, and there is no other member", GOAL)
+                        .see("zk config")
+                        .at(MembersProbe.MEMBERS)
+                        .actual(
+                                members.observers().isEmpty()
+                                        ? "the voters are {0}"
+                                        : "the voters are {0}, and the observers are {1}",
+                                members.voters(),
+                                members.observers());
+    }
+
+    private static Verdict onlyMembersRun(Evidence evidence) {
+        Event.Observed seen = evidence.last(Event.Observed.class);
+        for (NodeSpec node : SERVERS.nodes()) {
+            ServerSight server = require(seen.observation().of(node.id()), "{0} was not seen", node.id());
+            boolean isMember = GOAL.contains(node.id());
+            if (isMember ? server.condition() != Condition.RUNNING : server.role() != Role.DOWN) {
+                return evidence.expected(
+                                isMember ? "{0} runs" : "{0} is stopped, so that no client stays connected to it",
+                                node.id())
+                        .see("/cluster")
+                        .at(seen)
+                        .actual("its state is: {0}", EnsembleProbe.state(server));
+            }
+        }
+        require(seen.observation().leader().isPresent(), "no leader was seen");
+        return pass("only {0} run", GOAL);
+    }
+
+    private static Verdict failureWasTolerated(Evidence evidence) {
+        if (!evidence.find(MembersProbe.RECONFIGURED).equals(Optional.of(evidence.get(MembersProbe.MEMBERS)))
+                || evidence.actions().of(Verb.STARTED).all().isEmpty()) {
+            return unknownThen("/reset", "the lab has not recorded each step of the change");
+        }
+        return firstRisk(evidence).orElseGet(() -> pass("more than a majority of the voters ran after each step"));
+    }
+
+    /** The failure for the first step after which no voter could be spared. */
+    private static Optional<Verdict> firstRisk(Evidence evidence) {
+        Members members = Members.atFirst(SERVERS);
+        Set<NodeId> running = new HashSet<>(members.voters());
+        for (Event event : evidence.history().events()) {
+            if (event instanceof Event.Noted noted && MembersProbe.RECONFIGURED.matches(noted)) {
+                members = MembersProbe.RECONFIGURED.read(noted);
+            }
+            Actions action = new Actions(event instanceof Event.Done done ? List.of(done) : List.of());
+            action.where(done -> TAKE_DOWN.contains(Actions.verb(done))).nodes().forEach(running::remove);
+            if (members.votersAmong(running) <= members.majority()) {
+                return Optional.of(evidence.expected("the running voters are still a majority if one of them fails")
+                        .at(event)
+                        .actual(
+                                "at one point the voters were {0}: {1} of them ran, and a majority is {2}; /reset starts again",
+                                members.voters(), members.votersAmong(running), members.majority()));
+            }
+            running.addAll(action.where(done -> Actions.verb(done).bringsUp()).nodes());
+        }
+        return Optional.empty();
+    }
+}
