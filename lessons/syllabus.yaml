@@ -57,6 +57,7 @@ tracks:
           - {name: quorum-loss, difficulty: medium, minutes: 30}
           - {name: sync, difficulty: medium, minutes: 15}
           - {name: reconfig, difficulty: medium, minutes: 15}
+          - {name: observers, difficulty: easy, minutes: 10}
       - title: What ZooKeeper is used for
         lessons:
           - {name: naming, difficulty: medium, minutes: 30}

@@ -42,6 +42,7 @@ import quorumbook.labs.zookeeper.missingserver.MissingServer;
 import quorumbook.labs.zookeeper.multi.Multi;
 import quorumbook.labs.zookeeper.naming.Naming;
 import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
+import quorumbook.labs.zookeeper.observers.Observers;
 import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
 import quorumbook.labs.zookeeper.persistentwatches.PersistentWatches;
 import quorumbook.labs.zookeeper.quorumloss.QuorumLoss;
@@ -80,6 +81,7 @@ public final class Catalogue {
             new QuorumLoss(),
             new Sync(),
             new Reconfig(),
+            new Observers(),
             new LeaderFencing(),
             new FirstClient(),
             new TopicsAndOrder(),

@@ -1,0 +1,5 @@
+/** The exercise zookeeper/observers. */
+@NullMarked
+package quorumbook.labs.zookeeper.observers;
+
+import org.jspecify.annotations.NullMarked;
