@@ -58,6 +58,7 @@ tracks:
           - {name: sync, difficulty: medium, minutes: 15}
           - {name: reconfig, difficulty: medium, minutes: 15}
           - {name: observers, difficulty: easy, minutes: 10}
+          - {name: on-disk, difficulty: medium, minutes: 20}
       - title: What ZooKeeper is used for
         lessons:
           - {name: naming, difficulty: medium, minutes: 30}

@@ -43,6 +43,7 @@ import quorumbook.labs.zookeeper.multi.Multi;
 import quorumbook.labs.zookeeper.naming.Naming;
 import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 import quorumbook.labs.zookeeper.observers.Observers;
+import quorumbook.labs.zookeeper.ondisk.OnDisk;
 import quorumbook.labs.zookeeper.oneshotwatches.OneShotWatches;
 import quorumbook.labs.zookeeper.persistentwatches.PersistentWatches;
 import quorumbook.labs.zookeeper.quorumloss.QuorumLoss;
@@ -82,6 +83,7 @@ public final class Catalogue {
             new Sync(),
             new Reconfig(),
             new Observers(),
+            new OnDisk(),
             new LeaderFencing(),
             new FirstClient(),
             new TopicsAndOrder(),

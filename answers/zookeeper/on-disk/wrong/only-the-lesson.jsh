@@ -1,0 +1,3 @@
+// caught by: accident-was-undone
+// Runs the examples, and nothing else.
+// the lesson's own lines

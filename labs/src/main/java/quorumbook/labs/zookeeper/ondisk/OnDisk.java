@@ -1,0 +1,142 @@
+package quorumbook.labs.zookeeper.ondisk;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Actions;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Settling;
+import quorumbook.labs.workload.TreeWalk;
+
+/** Point-in-time recovery: the learner reads a snapshot and a transaction log, and chops the log before an accident. */
+public final class OnDisk extends Exercise {
+    private static final Question<Long> IN_SNAPSHOT = new Question<>(
+            "in-snapshot",
+            "How many orders are in the newest snapshot that zk1 wrote before the accident?",
+            AnswerType.number());
+    private static final Note<Boolean> RUNS = Note.flag("zk1 runs");
+
+    public OnDisk() {
+        super(named("zookeeper/on-disk")
+                .on(Ensemble.standalone().stopped(), Capability.KILL)
+                .given(draw -> draw.word("orders", "/orders-"))
+                .setUp(bench -> new Accident(bench).stage())
+                .asks(IN_SNAPSHOT)
+                .inspect(OnDisk::inspect));
+    }
+
+    private static List<Event> inspect(Bench bench) throws Exception {
+        Settling.await(bench.cluster(), Duration.ofSeconds(45));
+        if (bench.cluster().condition(Accident.SERVER) != Condition.RUNNING) {
+            return List.of(RUNS.event(bench.clock().instant(), false));
+        }
+        // A server that has gone back in time refuses the client of an earlier check.
+        try (ZooKeeper client = new ZooKeeper(bench.cluster().connectString(), 10_000, event -> {})) {
+            return List.of(
+                    RUNS.event(bench.clock().instant(), true),
+                    TreeWalk.see(client, bench.given().value("orders"), bench.clock()));
+        }
+    }
+
+    @Override
+    public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
+        return Evidence.of(history)
+                .actions()
+                .first()
+                .filter(first -> Actions.verb(first) == Verb.STARTED)
+                .map(any -> "zk1 was started with the whole log, so its new snapshot contains the accident.");
+    }
+
+    @Override
+    public List<Check> checks() {
+        String undone = "accident-was-undone";
+        return List.of(
+                check(
+                        "snapshot-was-read",
+                        "you counted the orders in the snapshot",
+                        e -> IN_SNAPSHOT
+                                .answer(e)
+                                .compare(
+                                        e.get(Accident.IN_SNAPSHOT),
+                                        "the snapshot has another number of orders; later changes are only in the log")),
+                check(undone, "zk1 runs, and no delete of the accident is left", OnDisk::accidentWasUndone),
+                check(
+                                "earlier-writes-were-kept",
+                                "the orders are exactly as before the accident",
+                                OnDisk::earlierWritesWereKept)
+                        .after(undone));
+    }
+
+    private static Subtree before(Evidence evidence) {
+        require(evidence.has(Accident.BEGUN), "the lab has not recorded the accident");
+        Subtree tree = evidence.before(Accident.BEGUN).tree();
+        require(!tree.children().isEmpty(), "the lab has not recorded the orders");
+        return tree;
+    }
+
+    /** The accident began with the oldest order, which the snapshot has too. */
+    private static Verdict accidentWasUndone(Evidence evidence) {
+        if (!evidence.get(RUNS)) {
+            return evidence.expected("zk1 runs with the recovered orders")
+                    .see("ls zk1/version-2")
+                    .at(RUNS)
+                    .actual("zk1 does not run; start it once its log is repaired");
+        }
+        Znode oldest = Collections.min(before(evidence).children(), Comparator.comparing(Znode::czxid));
+        Optional<Znode> now = evidence.since(RUNS).tree().find(oldest.path());
+        Failure failure = evidence.expected("{0} is back, with cZxid {1}", oldest.path(), Message.hex(oldest.czxid()))
+                .at(Event.TreeSeen.class);
+        if (now.isEmpty()) {
+            return failure.actual(
+                    "it is missing, also from the snapshot that zk1 wrote at its start; /reset starts again");
+        }
+        return now.get().czxid() == oldest.czxid()
+                ? pass("{0} is back", oldest.path())
+                : failure.actual(
+                        "it was created again, with cZxid {0}; /reset starts again",
+                        Message.hex(now.get().czxid()));
+    }
+
+    private static Verdict earlierWritesWereKept(Evidence evidence) {
+        Subtree before = before(evidence);
+        Subtree now = evidence.since(RUNS).tree();
+        List<String> different = Stream.concat(before.descendants().stream(), now.descendants().stream())
+                .filter(order -> !before.find(order.path()).equals(now.find(order.path())))
+                .map(before::name)
+                .distinct()
+                .toList();
+        return different.isEmpty()
+                ? pass(
+                        "all {0} orders have their data, versions and zxids",
+                        before.children().size())
+                : evidence.expected("every create, update and delete of the application is kept")
+                        .see("zk ls {0}", now.root())
+                        .at(now.event())
+                        .actual("these orders differ: {0}; /reset brings the whole log back", different);
+    }
+}
