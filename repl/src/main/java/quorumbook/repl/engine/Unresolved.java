@@ -1,13 +1,27 @@
 package quorumbook.repl.engine;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
 
 /** What declarations mention that is not declared itself yet. */
 record Unresolved(JShell shell) {
+    private static final Pattern NOT_APPLICABLE =
+            Pattern.compile("(?s)(\\w+ \\S+) in .*?cannot be applied.*?found: +(?:no arguments)?([^\\r\\n]*)");
+
+    /** JShell also waits for an overload that fits a call, but does not list it. */
     List<String> missing(DeclarationSnippet snippet) {
-        return shell.unresolvedDependencies(snippet).toList();
+        Stream<String> overloads = shell.diagnostics(snippet)
+                .map(error -> NOT_APPLICABLE.matcher(error.getMessage(Locale.ROOT)))
+                .filter(Matcher::lookingAt)
+                .map(call -> call.group(1) + "(" + call.group(2) + ")");
+        return Stream.concat(shell.unresolvedDependencies(snippet), overloads)
+                .distinct()
+                .toList();
     }
 
     String inWords(DeclarationSnippet snippet) {

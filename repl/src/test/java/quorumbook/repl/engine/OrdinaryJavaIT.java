@@ -60,6 +60,22 @@ final class OrdinaryJavaIT {
     }
 
     @Test
+    void aCallOfAnEarlierOverloadGetsTheAdviceToUseAClass() throws Exception {
+        String methods = "int size(int number) { return number; }\nint size() { return size(7); }\n";
+        type(methods);
+        assertThatThrownBy(() -> assertReturns("size()", "7")).hasMessageContaining("put both into a class");
+
+        type("class Sizes {\n" + methods + "}");
+        assertReturns("size()", "7");
+    }
+
+    @Test
+    void aCallWithTooManyArgumentsIsNamedAtOnce() {
+        assertThat(type("int one() { return 1; }\nint two() { return one(2); }"))
+                .contains("until method one(int) is declared");
+    }
+
+    @Test
     void eachWorkerHasFreshStaticStateAndOneObject() throws Exception {
         assertThat(open("Counter.java", """
                 package a.b;
