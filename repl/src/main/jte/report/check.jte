@@ -35,7 +35,7 @@
             @template.report.row("unknown", check.why())
             @template.report.row("next", PromptAdvice.next(check.see()))
         @else
-            @template.report.row(name = check.verdict() == Outcome.PASS ? Texts.of("seen") : "skipped", text = check.why())
+            @template.report.row(name = check.verdict() == Outcome.PASS ? Texts.of("seen") : Texts.of("skipped"), text = check.why())
         @endif
     </dl>
     @if(!example.isEmpty())<pre tabindex="0" role="region" aria-label="${Texts.of("The failing case")}">${example}</pre>@endif

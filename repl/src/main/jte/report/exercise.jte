@@ -18,7 +18,7 @@
         <p class="remark limit">${note.toString()}</p>
     @endfor
     @if(!scored.adjustment().comment().isEmpty())
-        <p class="remark limit"><b>Your teacher:</b> <bdi>${scored.adjustment().comment()}</bdi></p>
+        <p class="remark limit"><b>${Texts.of("Your teacher:")}</b> <bdi>${scored.adjustment().comment()}</bdi></p>
     @endif
     @if(scored.points().capped().isPresent())
         <p class="remark limit">${scored.points().capped().get()}</p>

@@ -5,7 +5,7 @@
 !{int last = view.timeline().moments().size();}
 <div class="tables"><table>
 <caption>${Texts.of("Faults first, then each lane.")}</caption>
-<thead><tr><th scope="col">${Texts.of("Who")}</th><th scope="col">${Texts.of("What")}</th><th scope="col" class="number">${Texts.of("From")}</th><th scope="col" class="number">To</th></tr></thead>
+<thead><tr><th scope="col">${Texts.of("Who")}</th><th scope="col">${Texts.of("What")}</th><th scope="col" class="number">${Texts.of("From")}</th><th scope="col" class="number">${Texts.of("To")}</th></tr></thead>
 <tbody>
 @for(var fault : view.timeline().troubles())
     <tr>

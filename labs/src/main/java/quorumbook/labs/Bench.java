@@ -30,6 +30,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Journal;
 import quorumbook.labs.program.Programs;
+import quorumbook.labs.text.Texts;
 
 /** What a lab works with during one attempt: the cluster, the given values, clients of our own, what has happened so far. */
 public final class Bench implements AutoCloseable {
@@ -209,8 +210,9 @@ public final class Bench implements AutoCloseable {
         ZooKeeper client = zooKeeper.isPresent() ? zooKeeper.get() : openZooKeeper();
         zooKeeper = Optional.of(client);
         if (!Eventually.holds(PATIENCE, () -> client.getState().isConnected())) {
-            String sentence = "No ZooKeeper server of " + cluster.connectString() + " served within "
-                    + PATIENCE.toSeconds() + " s. Look at /cluster: is a majority running?";
+            String sentence = Texts.of(
+                    "No ZooKeeper server of {0} served within {1} s. Look at /cluster: is a majority running?",
+                    cluster.connectString(), PATIENCE.toSeconds());
             throw Trouble.isSilenceOf(cluster) ? new Trouble(sentence) : new ClusterException(sentence);
         }
         return client;
@@ -228,7 +230,7 @@ public final class Bench implements AutoCloseable {
                 .filter(node -> node.kind() == kind)
                 .toList();
         if (nodes.stream().noneMatch(node -> cluster.condition(node) == Condition.RUNNING)) {
-            throw new ClusterException("No " + what + " runs. Start one: /start " + nodes.get(0));
+            throw new ClusterException(Texts.of("No {0} runs. Start one: /start {1}", what, nodes.get(0)));
         }
     }
 
@@ -243,7 +245,7 @@ public final class Bench implements AutoCloseable {
         try {
             return new ZooKeeper(addresses, (int) PATIENCE.toMillis(), event -> {});
         } catch (IOException e) {
-            throw new ClusterException("Cannot open a ZooKeeper client to " + cluster.connectString(), e);
+            throw new ClusterException(Texts.of("Cannot open a ZooKeeper client to {0}", cluster.connectString()), e);
         }
     }
 

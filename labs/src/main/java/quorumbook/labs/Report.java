@@ -37,7 +37,8 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
             return check.judge().apply(history);
         } catch (RuntimeException e) {
             return Verdict.unknown(
-                    "the judge of '" + check.id() + "' stumbled: " + e, "this is a bug of ours; please report it");
+                    Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e),
+                    "this is a bug of ours; please report it");
         }
     }
 

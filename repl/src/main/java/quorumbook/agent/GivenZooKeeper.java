@@ -80,16 +80,16 @@ public final class GivenZooKeeper {
                 connected.countDown();
             }
             if (!first && event.getState() != Event.KeeperState.Closed) {
-                Given.event("zk: " + sentence(event.getState()));
+                Given.event(sentence(event.getState()));
             }
         }
 
         private static String sentence(Event.KeeperState state) {
             return switch (state) {
-                case SyncConnected -> "connected again, the same session (SyncConnected)";
-                case Disconnected -> "no server answers; the session may still live (Disconnected)";
-                case Expired -> "the session is over, and so is this client; /java restart opens another (Expired)";
-                default -> state.toString();
+                case SyncConnected -> "zk: connected again, the same session (SyncConnected)";
+                case Disconnected -> "zk: no server answers; the session may still live (Disconnected)";
+                case Expired -> "zk: the session is over, and so is this client; /java restart opens another (Expired)";
+                default -> "zk: " + state;
             };
         }
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
 
 /**
  * A running cluster of real servers. Verbs return once their effect is proved and throw {@link ClusterException}, with a
@@ -93,7 +94,7 @@ public interface Cluster extends Rival.Running {
 
     /** Cuts a file in the data folder of a node that is not running to that many bytes. */
     default Proof truncate(NodeId node, String path, int length) {
-        throw new ClusterException("The runtime " + runtime() + " cannot truncate files.");
+        throw new ClusterException(Texts.of("The runtime {0} cannot truncate files.", runtime()));
     }
 
     /** Cuts every link of the node to its peers; clients of ours can still ask it what it believes. */
@@ -147,7 +148,7 @@ public interface Cluster extends Rival.Running {
 
     /** Replaces the node's configuration file. The server reads it at its next start. */
     default Proof configure(NodeId node, String text) {
-        throw new ClusterException("The runtime " + runtime() + " cannot change configuration files.");
+        throw new ClusterException(Texts.of("The runtime {0} cannot change configuration files.", runtime()));
     }
 
     /** Ends every server and removes every trace. Never throws for a server that is gone already. */

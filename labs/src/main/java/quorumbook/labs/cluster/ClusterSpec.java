@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster;
 
 import java.util.List;
+import quorumbook.labs.text.Texts;
 
 /** The shape of a cluster: which servers, in which duty, running or stopped at first. Equal shapes can share a cluster. */
 public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, KafkaOnZooKeeper, SideBySide {
@@ -42,12 +43,14 @@ public sealed interface ClusterSpec permits Ensemble, HandInstalled, KRaft, Kafk
         return nodes().stream()
                 .filter(node -> node.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new ClusterException("there is no " + id + " in this cluster; it has "
-                        + String.join(
+                .orElseThrow(() -> new ClusterException(Texts.of(
+                        "there is no {0} in this cluster; it has {1}",
+                        id,
+                        String.join(
                                 ", ",
                                 nodes().stream()
                                         .map(node -> node.id().toString())
-                                        .toList())));
+                                        .toList()))));
     }
 
     /** Whether the servers run when the lab begins, or wait for the learner to start them. */

@@ -3,6 +3,7 @@ package quorumbook.labs.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import quorumbook.labs.cluster.NodeSpec.Duty;
+import quorumbook.labs.text.Texts;
 
 /** A ZooKeeper ensemble: voters {@code zk1…}, then observers, then spare servers. One voter is a standalone server. */
 public record Ensemble(int voters, int observers, Initially initially, ServerSettings settings, int spares)
@@ -11,10 +12,11 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
 
     public Ensemble {
         if (spares < 0 || (voters == 1 && spares > 0)) {
-            throw new IllegalArgumentException(voters + " voters cannot have " + spares + " spare servers");
+            throw new IllegalArgumentException(Texts.of("{0} voters cannot have {1} spare servers", voters, spares));
         }
         if (voters < 1 || observers < 0 || (voters == 1 && observers > 0)) {
-            throw new IllegalArgumentException(voters + " voters and " + observers + " observers make no ensemble");
+            throw new IllegalArgumentException(
+                    Texts.of("{0} voters and {1} observers make no ensemble", voters, observers));
         }
     }
 
@@ -87,7 +89,9 @@ public record Ensemble(int voters, int observers, Initially initially, ServerSet
 
     @Override
     public String describe() {
-        String servers = isStandalone() ? "one ZooKeeper server" : (voters + spares) + " ZooKeeper servers";
-        return observers == 0 ? servers : servers + " and " + observers + (observers == 1 ? " observer" : " observers");
+        String servers = isStandalone() ? "one ZooKeeper server" : Texts.of("{0} ZooKeeper servers", voters + spares);
+        return observers == 0
+                ? servers
+                : Texts.of(observers == 1 ? "{0} and {1} observer" : "{0} and {1} observers", servers, observers);
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.labs.cluster;
 
 import java.util.List;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 
 /** A ZooKeeper ensemble and a KRaft cluster that run at the same time and do not use each other. */
 public record SideBySide(Ensemble ensemble, KRaft kafka) implements ClusterSpec {
@@ -23,7 +24,7 @@ public record SideBySide(Ensemble ensemble, KRaft kafka) implements ClusterSpec 
 
     @Override
     public String describe() {
-        return ensemble.describe() + " and " + kafka.describe();
+        return Texts.of("{0} and {1}", ensemble.describe(), kafka.describe());
     }
 
     @Override

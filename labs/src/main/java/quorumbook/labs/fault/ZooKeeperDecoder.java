@@ -24,6 +24,7 @@ import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.fault.Interceptor.Reply;
+import quorumbook.labs.text.Texts;
 
 /** Describes ZooKeeper's frames, which begin with their length. */
 final class ZooKeeperDecoder {
@@ -82,7 +83,8 @@ final class ZooKeeperDecoder {
                             read(new MultiOperationRecord(), frame, REQUEST_BODY)
                                     .spliterator(),
                             false)
-                    .map(part -> OPERATIONS.get(part.getType()) + " " + name(String.valueOf(part.getPath())))
+                    .map(part ->
+                            Texts.of("{0} {1}", OPERATIONS.get(part.getType()), name(String.valueOf(part.getPath()))))
                     .collect(Collectors.joining(", ", "[", "]"));
             return new ClientRequest(
                     operation, limited(RequestedPaths.of(frame).findFirst().orElse("")), limited(parts), false, kinds);
@@ -108,7 +110,7 @@ final class ZooKeeperDecoder {
                     ? ofMulti(frame)
                     : new Reply(true, limited(result(request, frame)));
         } catch (IOException | IllegalArgumentException e) {
-            return new Reply(error == 0, "%d bytes".formatted(frame.length));
+            return new Reply(error == 0, Texts.of("{0} bytes", frame.length));
         }
     }
 
@@ -154,7 +156,7 @@ final class ZooKeeperDecoder {
             return "null";
         }
         return data.length > MAX_SHOWN_DATA
-                ? "(%d bytes)".formatted(data.length)
+                ? Texts.of("({0} bytes)", data.length)
                 : '"' + new String(data, StandardCharsets.UTF_8) + '"';
     }
 

@@ -10,10 +10,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The optional field {@code templates} of an event: for each composed text, by its JSON pointer, the template and the arguments.
+ * The optional field {@code templates} of an event or a message: for each composed text, by its JSON pointer, the template and the arguments.
  * The English text stays in its own field, and it alone is judged.
  */
-final class StoredTemplates {
+public final class StoredTemplates {
     private static final String FIELD = "templates";
     private static final String TEMPLATE = "template";
     private static final String SEPARATOR = "separator";
@@ -22,7 +22,7 @@ final class StoredTemplates {
 
     private StoredTemplates() {}
 
-    static void addTo(ObjectNode event) {
+    public static void addTo(ObjectNode event) {
         ObjectNode templates = JSON.objectNode();
         collect(event, JsonPointer.empty(), false, templates);
         if (!templates.isEmpty()) {
@@ -64,7 +64,7 @@ final class StoredTemplates {
     }
 
     /** Removes the field, and gives the texts their templates back. A template that gives another text is ignored. */
-    static void restore(ObjectNode event) {
+    public static void restore(ObjectNode event) {
         JsonNode templates = event.path(FIELD);
         event.remove(FIELD);
         for (Map.Entry<String, JsonNode> field : templates.properties()) {

@@ -52,7 +52,8 @@ public final class Ensembles {
         Stream.of(servers).forEach(cluster::start);
         Eventually.Sight<Observation> sight = Settling.await(cluster, TIMEOUT);
         if (!sight.satisfied() || !EnsembleProbe.hasRole(sight.value(), leader, Role.LEADER)) {
-            throw new Trouble(leader + " did not become the leader while the exercise was set up. /reset tries again.");
+            throw new Trouble(Message.of(
+                    "{0} did not become the leader while the exercise was set up. /reset tries again.", leader));
         }
     }
 }

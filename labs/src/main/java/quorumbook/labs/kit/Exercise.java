@@ -251,7 +251,7 @@ public abstract class Exercise implements Lab {
     @Override
     public final Map<String, String> questions() {
         Map<String, String> texts = new LinkedHashMap<>();
-        definition.questions.forEach((id, question) -> texts.put(id, question.text()));
+        definition.questions.forEach((id, question) -> texts.put(id, Message.of(question.text())));
         return texts;
     }
 

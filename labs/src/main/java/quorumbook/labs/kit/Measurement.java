@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.text.Texts;
 
 /**
  * The result of one run of a benchmark.
@@ -60,13 +61,21 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
         if (runs.isEmpty()) {
             return List.of();
         }
-        String row = "%-22s %10s %8s %8s  %s";
+        String label = "%-22s";
+        String figures = " %10s %8s %8s  %s";
         long longest = Math.max(1, runs.values().stream().mapToLong(bar).max().orElseThrow());
-        List<String> lines = new ArrayList<>(List.of(
-                row.formatted(title, "records/s", "p50 ms", "p99 ms", "").stripTrailing()));
-        runs.forEach((name, run) -> lines.add(row.formatted(
-                "  " + name, grouped(run.perSecond), millis(run.p50Micros), millis(run.p99Micros), "#".repeat((int)
-                                Math.max(1, bar.applyAsLong(run) * BAR / longest)))));
+        List<String> lines = new ArrayList<>(List.of(row(
+                label.formatted(title),
+                figures.formatted("records/s", "p50 ms", "p99 ms", "").stripTrailing())));
+        runs.forEach((name, run) -> lines.add(row(
+                label.formatted("  " + name),
+                figures.formatted(grouped(run.perSecond), millis(run.p50Micros), millis(run.p99Micros), "#".repeat((int)
+                                Math.max(1, bar.applyAsLong(run) * BAR / longest))))));
         return lines;
+    }
+
+    /** The label stays a text of its own, so that it can be translated and padded again. */
+    private static String row(String label, String figures) {
+        return Texts.join("", List.of(Texts.of(label), figures));
     }
 }

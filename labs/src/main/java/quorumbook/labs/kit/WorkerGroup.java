@@ -150,7 +150,7 @@ public final class WorkerGroup {
                 text -> text.equals(expected) || failedMember().isPresent());
         if (seen.failure().isPresent()) {
             throw new ClusterException(
-                    "The broker did not describe group " + id + ". Look at /cluster: does it run?",
+                    Message.of("The broker did not describe group {0}. Look at /cluster: does it run?", id),
                     seen.failure().get());
         }
         Optional<Worker> failed = failedMember();
@@ -161,7 +161,7 @@ public final class WorkerGroup {
         Optional<Waited> waited = met ? Optional.empty() : Optional.of(patience.waited());
         boolean returned = members.stream().anyMatch(member -> member.end().isPresent());
         String text = !met && returned ? Message.of("{0}; your method has returned", seen.value()) : seen.value();
-        trial.record(at -> new Event.Awaited(at, "group " + id, subject, expected, text, waited));
+        trial.record(at -> new Event.Awaited(at, Message.of("group {0}", id), subject, expected, text, waited));
         trial.continueIf(met);
     }
 
@@ -189,7 +189,10 @@ public final class WorkerGroup {
         for (GroupStatus.Progress progress : status.partitions()) {
             progress.committed()
                     .ifPresent(offset -> trial.record(at -> new Event.OffsetSeen(
-                            at, "group " + id, progress.partition().toString(), offset)));
+                            at,
+                            Message.of("group {0}", id),
+                            progress.partition().toString(),
+                            offset)));
         }
         return status;
     }
@@ -208,7 +211,7 @@ public final class WorkerGroup {
         MemberRemoval.request(trial.bench().admin(), id, leaving);
         if (!Eventually.holds(
                 BROKER_TIMEOUT, () -> state().members().stream().noneMatch(member -> ids.contains(member.id())))) {
-            throw new ClusterException("The broker did not remove a killed member from group " + id + ".");
+            throw new ClusterException(Message.of("The broker did not remove a killed member from group {0}.", id));
         }
     }
 

@@ -47,7 +47,8 @@ final class WorkerProxy {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (Exception e) {
-                trial.record(at -> new Event.Unproved(at, "a change between two requests of " + name, e.toString()));
+                trial.record(at ->
+                        new Event.Unproved(at, Message.of("a change between two requests of {0}", name), e.toString()));
             }
         });
     }
@@ -100,7 +101,8 @@ final class WorkerProxy {
         Handshake handshake = link().handshakes().stream()
                 .filter(each -> each.granted() == session)
                 .findFirst()
-                .orElseThrow(() -> new ClusterException(name + " did not open its session through its own proxy."));
+                .orElseThrow(() ->
+                        new ClusterException(Message.of("{0} did not open its session through its own proxy.", name)));
         lostASession = true;
         return new Fault.SessionExpired(name, session, handshake.password());
     }

@@ -33,6 +33,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Room;
+import quorumbook.labs.text.Texts;
 
 /** Reads a topic through clients of ours: what the brokers say of it, and all that is in its partitions. */
 public final class TopicProbe {
@@ -67,8 +68,9 @@ public final class TopicProbe {
         return Eventually.look(PATIENCE, () -> topicAsOfNow(bench.admin(), topic, bench.clock()), Optional::isPresent)
                 .last()
                 .flatMap(seen -> seen)
-                .orElseThrow(() -> new ClusterException("The brokers have not described topic " + topic + " within "
-                        + PATIENCE.toSeconds() + " s. Look at /cluster: do all run?"));
+                .orElseThrow(() -> new ClusterException(Texts.of(
+                        "The brokers have not described topic {0} within {1} s. Look at /cluster: do all run?",
+                        topic, PATIENCE.toSeconds())));
     }
 
     /** All records of the topic. */
@@ -148,15 +150,15 @@ public final class TopicProbe {
                 .mapToLong(begin -> end(ends, begin.getKey()) - begin.getValue())
                 .sum();
         if (count > MOST_ENTRIES) {
-            throw tooMuch(topic.topic(), count + " entries, and we read " + MOST_ENTRIES + " at most");
+            throw tooMuch(topic.topic(), Texts.of("{0} entries, and we read {1} at most", count, MOST_ENTRIES));
         }
         List<Event.LogEntry> entries = filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends);
         return new Event.LogSeen(clock.instant(), topic.topic(), entries);
     }
 
     private static ClusterException tooMuch(String topic, String what) {
-        return new ClusterException(
-                "Topic " + topic + " has " + what + ". Delete it (kafka-topics --delete) or /reset, and begin again.");
+        return new ClusterException(Texts.of(
+                "Topic {0} has {1}. Delete it (kafka-topics --delete) or /reset, and begin again.", topic, what));
     }
 
     private static long end(Map<TopicPartition, Long> ends, TopicPartition partition) {
@@ -185,8 +187,9 @@ public final class TopicProbe {
             begins.forEach(consumer::seek);
             while (begins.keySet().stream().anyMatch(each -> consumer.position(each) < end(ends, each))) {
                 if (System.nanoTime() > deadline) {
-                    throw new ClusterException("The topic could not be read within " + PATIENCE.toSeconds()
-                            + " s. Look at /cluster: do all run?");
+                    throw new ClusterException(Texts.of(
+                            "The topic could not be read within {0} s. Look at /cluster: do all run?",
+                            PATIENCE.toSeconds()));
                 }
                 for (ConsumerRecord<ByteBuffer, ByteBuffer> found : consumer.poll(Duration.ofMillis(200))) {
                     if (!room.holds(found.serializedKeySize() + found.serializedValueSize())) {
@@ -210,7 +213,7 @@ public final class TopicProbe {
 
     private static ClusterException tooLong(Map<TopicPartition, Long> begins) {
         String topic = begins.keySet().iterator().next().topic();
-        return tooMuch(topic, "more than " + Room.MEGABYTES + " MB in its entries, and we read no more");
+        return tooMuch(topic, Texts.of("more than {0} MB in its entries, and we read no more", Room.MEGABYTES));
     }
 
     private static KafkaConsumer<ByteBuffer, ByteBuffer> consumer(String bootstrapServers) {

@@ -3,6 +3,7 @@ package quorumbook.labs.program;
 import java.time.Duration;
 import java.util.Optional;
 import quorumbook.labs.output.ProgramLog;
+import quorumbook.labs.text.Texts;
 
 /** One copy of the learner's program, in a JVM of its own. */
 public interface Program extends AutoCloseable {
@@ -61,7 +62,7 @@ public interface Program extends AutoCloseable {
         record Returned(String value) implements End {
             @Override
             public String words() {
-                return value.isEmpty() ? "returned" : "returned " + value;
+                return value.isEmpty() ? "returned" : Texts.of("returned {0}", value);
             }
         }
 
@@ -69,7 +70,7 @@ public interface Program extends AutoCloseable {
         record Threw(String exception) implements End {
             @Override
             public String words() {
-                return "threw " + exception;
+                return Texts.of("threw {0}", exception);
             }
         }
 
@@ -77,7 +78,7 @@ public interface Program extends AutoCloseable {
         record JvmGone(String how) implements End {
             @Override
             public String words() {
-                return "its JVM " + how;
+                return Texts.of("its JVM {0}", how);
             }
         }
     }

@@ -173,6 +173,13 @@ public final class AttemptSession {
         return true;
     }
 
+    /** The answer with English words in place of translated ones; unchanged if that does not make it readable. */
+    public String answerInEnglish(String question, String answer) {
+        return lab().questions().containsKey(question)
+                ? host.answerWords().inEnglish(answer, each -> lab().isReadable(given(), question, given().fill(each)))
+                : answer;
+    }
+
     /** Runs the exercise's trial on the cluster as it is now, and judges the history. */
     public Report check() throws InterruptedException {
         exercise();

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Completeness;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Evaluation;
@@ -117,7 +118,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** That a JVM did not start, a sentence: so the submission cannot be judged by what came of it. */
     Optional<String> trouble() {
-        return unstarted.get().map(words -> "A JVM for the submission " + words);
+        return unstarted.get().map(words -> Texts.of("A JVM for the submission {0}", words));
     }
 
     /** What this submission has run into so far, such as {@code limit: memory}, each with what happened. */
@@ -232,7 +233,7 @@ public final class Interpreters implements AutoCloseable {
         if (result instanceof Result.Ended) {
             result.shown().forEach(sentence -> page.indented(3, Span.bad(sentence)));
         } else if (!result.shown().isEmpty()) {
-            page.verbatim(result.succeeded() ? Tone.PLAIN : Tone.BAD, String.join("\n", result.shown()));
+            page.verbatim(result.succeeded() ? Tone.PLAIN : Tone.BAD, Texts.join("\n", result.shown()));
         }
     }
 

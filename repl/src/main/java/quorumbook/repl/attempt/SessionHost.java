@@ -11,6 +11,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.observe.ClusterWatch;
+import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -23,6 +24,7 @@ public final class SessionHost implements AutoCloseable {
     private final Supplier<Clusters> clusterSource;
     private final Interpreters interpreters;
     private final Screen screen;
+    private final AnswerWords answerWords;
     private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
@@ -39,10 +41,12 @@ public final class SessionHost implements AutoCloseable {
     private record Active(AttemptSession session, Optional<ClusterPreparation> preparation) {}
 
     /** @param clusterSource is called on a background thread, when a session needs servers */
-    public SessionHost(Supplier<Clusters> clusterSource, Interpreters interpreters, Screen screen) {
+    public SessionHost(
+            Supplier<Clusters> clusterSource, Interpreters interpreters, Screen screen, AnswerWords answerWords) {
         this.clusterSource = clusterSource;
         this.interpreters = interpreters;
         this.screen = screen;
+        this.answerWords = answerWords;
     }
 
     /** Ends the current session, and starts one without a listener. */
@@ -54,6 +58,10 @@ public final class SessionHost implements AutoCloseable {
 
     public Interpreters interpreters() {
         return interpreters;
+    }
+
+    AnswerWords answerWords() {
+        return answerWords;
     }
 
     public Screen screen() {

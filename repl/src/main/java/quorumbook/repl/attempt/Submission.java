@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Drill;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
@@ -87,7 +88,7 @@ public final class Submission {
             return "you may not write there";
         }
         return e instanceof FileAlreadyExistsException
-                ? e.getMessage() + " is a file, where a folder should be"
+                ? Texts.of("{0} is a file, where a folder should be", e.getMessage())
                 : String.valueOf(e.getMessage());
     }
 

@@ -102,11 +102,12 @@ final class CheckCli implements Callable<Integer> {
             try (Translator.Scope ignored = book.translator().selectForThread()) {
                 screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
                 screen.show(Verdicts.result(examined.report()));
+                screen.stream(
+                        Screen.Stream.ERR,
+                        GraderLevel.warning(book, id, submission).translatedText());
+                screen.show(Page.of(Span.faint("seed " + drawn)));
+                results.ifPresent(target -> writeResults(examined.report(), target));
             }
-            screen.stream(
-                    Screen.Stream.ERR, GraderLevel.warning(book, id, submission).plainText());
-            screen.show(Page.of(Span.faint("seed " + drawn)));
-            results.ifPresent(target -> writeResults(examined.report(), target));
             return examined.report().outcome().exitCode();
         }
     }

@@ -306,7 +306,7 @@ final class GradeCli implements Callable<Integer> {
                     + all.standstill().get());
         }
         for (ClassRecords classroom : plan.input().classes()) {
-            screen.show(new GradeRelease(classroom, written.grades())
+            screen.show(new GradeRelease(classroom, written.grades(), outputs::translatableChecks)
                     .release(plan.term(), termOption.toRelease(plan.term())));
         }
         return written.wantsAPerson()

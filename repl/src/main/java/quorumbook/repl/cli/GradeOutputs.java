@@ -26,6 +26,7 @@ import quorumbook.repl.grading.report.KnownMistakes;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.Results;
@@ -171,8 +172,20 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         return new Stored(
                 history,
                 submission,
-                history.map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
+                history.filter(any -> !book.translator().isEnglish())
+                        .map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
                         .orElse(Map.of()));
+    }
+
+    /** The result's checks, with templates where its history still gives the same texts. */
+    List<CheckResult> translatableChecks(AttemptResult result) {
+        Map<CheckResult, CheckResult> translatable = stored(result)
+                .history()
+                .map(history -> Results.translatable(book, LessonId.of(result.exercise()), history))
+                .orElse(Map.of());
+        return result.checks().stream()
+                .map(check -> translatable.getOrDefault(check, check))
+                .toList();
     }
 
     private static Optional<History> history(Path file) {

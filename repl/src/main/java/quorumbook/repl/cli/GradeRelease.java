@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.classroom.protocol.Feedback;
@@ -18,6 +19,8 @@ import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.FeedbackFiles;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -27,7 +30,8 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Gives a classroom the grades that its learners may see. */
-record GradeRelease(ClassRecords classroom, ClassGrades grades) {
+record GradeRelease(
+        ClassRecords classroom, ClassGrades grades, Function<AttemptResult, List<CheckResult>> translatableChecks) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
@@ -42,7 +46,8 @@ record GradeRelease(ClassRecords classroom, ClassGrades grades) {
                 key))));
         for (Assignment assignment : term.assignments()) {
             List<FeedbackFiles.Addressed> feedback = recipients.entrySet().stream()
-                    .map(each -> FeedbackFiles.Addressed.to(each.getKey(), graded(assignment, each.getValue())))
+                    .map(each -> FeedbackFiles.Addressed.to(
+                            each.getKey(), graded(assignment, each.getValue(), released.contains(assignment))))
                     .toList();
             if (released.contains(assignment)) {
                 classroom.feedback().release(assignment.name(), feedback);
@@ -83,20 +88,24 @@ record GradeRelease(ClassRecords classroom, ClassGrades grades) {
                         .allMatch(text -> text.isEmpty() || texts.contains(text));
     }
 
-    private static Feedback.GradedAssignment graded(Assignment assignment, Entry entry) {
+    private Feedback.GradedAssignment graded(Assignment assignment, Entry entry, boolean isReleased) {
         List<Scored> own = entry.of(assignment.exercises()).toList();
         return new Feedback.GradedAssignment(
                 assignment.name(),
                 assignment.due().toInstant(),
                 grade(assignment.total().of(own)),
-                own.stream().map(GradeRelease::exercise).toList());
+                own.stream().map(scored -> exercise(scored, isReleased)).toList());
     }
 
     /** The reason for open points is left out, since it may name other learners. */
-    private static Feedback.GradedExercise exercise(Scored scored) {
+    private Feedback.GradedExercise exercise(Scored scored, boolean isReleased) {
+        // Finding the templates reads the history and judges it again.
+        List<CheckResult> checks = isReleased && scored.result().verdict() != Outcome.PASS
+                ? translatableChecks.apply(scored.result())
+                : scored.result().checks();
         List<Sentence> notes = new ArrayList<>();
         if (scored.result().nothingHandedIn()) {
-            notes.add(Sentence.of("Nothing was handed in."));
+            notes.add(Feedback.NOTHING_HANDED_IN);
         }
         scored.result().limits().forEach(limit -> notes.add(sentence(limit)));
         scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
@@ -106,7 +115,7 @@ record GradeRelease(ClassRecords classroom, ClassGrades grades) {
                 grade(Score.of(scored)),
                 notes,
                 scored.adjustment().comment(),
-                scored.result().checks().stream()
+                checks.stream()
                         .filter(check -> check.verdict() == Outcome.FAIL)
                         .map(check -> new Feedback.FailedCheck(
                                 check.id(),

@@ -10,7 +10,9 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.cli.terminal.PlainScreen;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -30,13 +32,15 @@ final class IdeCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Book book = Quorumbook.book(spec);
         IdeProject project = new IdeProject(folder);
         if (project.belongsToAnother()) {
-            throw Usage.wrong(spec, Message.of("{0} holds another Maven project. Name a new folder.", folder));
+            throw Usage.wrong(
+                    spec,
+                    book.translator().text(Message.of("{0} holds another Maven project. Name a new folder.", folder)));
         }
-        try {
-            IdeProject.Written written =
-                    project.write(Quorumbook.book(spec), Places.ofThisUser().home());
+        try (Translator.Scope ignored = book.translator().selectForThread()) {
+            IdeProject.Written written = project.write(book, Places.ofThisUser().home());
             PlainScreen.ofStandardStreams()
                     .show(Page.writing()
                             .line(Span.good(Message.of(
@@ -49,7 +53,10 @@ final class IdeCli implements Callable<Integer> {
             return 0;
         } catch (IOException e) {
             throw Usage.wrong(
-                    spec, Message.of("Cannot write {0} ({1}). Name another folder.", folder, Submission.why(e)));
+                    spec,
+                    book.translator()
+                            .text(Message.of(
+                                    "Cannot write {0} ({1}). Name another folder.", folder, Submission.why(e))));
         }
     }
 }

@@ -20,6 +20,7 @@ import quorumbook.lessons.LessonReader;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.file.SavedText;
+import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.i18n.Languages;
 import quorumbook.repl.i18n.Translator;
 
@@ -29,6 +30,7 @@ public final class Book {
     private final Optional<CourseFolder> course;
     private final Syllabus syllabus;
     private final Translator translator;
+    private final AnswerWords answerWords;
 
     /** Grading a class opens the same lesson hundreds of times. */
     private final Map<LessonId, Read> lessons = new ConcurrentHashMap<>();
@@ -44,6 +46,7 @@ public final class Book {
         this.home = home;
         this.course = course;
         this.syllabus = course.isPresent() ? course.get().syllabus() : Syllabus.in(home.resolve("lessons"));
+        this.answerWords = new AnswerWords(languages());
     }
 
     /** The built-in course of the project in {@code home}. Lessons are read when they are opened. */
@@ -75,6 +78,10 @@ public final class Book {
     /** The same book, for a sub-command that shows results to learners in that language. */
     public Book withLanguage(String language) {
         return new Book(home, course, languages().load(language));
+    }
+
+    public AnswerWords answerWords() {
+        return answerWords;
     }
 
     public Translator translator() {

@@ -16,6 +16,7 @@ import quorumbook.agent.Thrown;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.Program.End;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.Ending;
 
 /** Decodes how a worker's call ended. A problem of ours becomes a {@link ClusterException}, which makes the verdict unknown. */
@@ -53,8 +54,8 @@ final class CallEnds {
         if (ending.started() && (ending.orderly() || !ending.taken())) {
             call.complete(new End.JvmGone(ending.inWords()));
         } else {
-            String template = ending.killed() ? "The JVM of %s %s. Is memory short?" : "The JVM of %s %s.";
-            call.completeExceptionally(new ClusterException(template.formatted(worker, ending.inWords())));
+            String template = ending.killed() ? "The JVM of {0} {1}. Is memory short?" : "The JVM of {0} {1}.";
+            call.completeExceptionally(new ClusterException(Texts.of(template, worker, ending.inWords())));
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.Launch;
 import quorumbook.repl.engine.jvm.ProcessCell;
 
@@ -28,7 +29,7 @@ public final class Compilers implements AutoCloseable {
         try {
             return new Compiler(ProcessCell.start(command()));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start a JVM that compiles: " + e.getMessage(), e);
+            throw new UncheckedIOException(Texts.of("cannot start a JVM that compiles: {0}", e.getMessage()), e);
         }
     }
 

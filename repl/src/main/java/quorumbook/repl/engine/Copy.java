@@ -25,6 +25,7 @@ import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.jvm.JvmEnded;
 
@@ -98,7 +99,7 @@ final class Copy implements Program {
                 CallEnds.completeWithExit(over, client, e.ending());
             }
         } catch (IOException | RuntimeException e) {
-            fail(client + " could not be told its program: " + e.getMessage(), e);
+            fail(Texts.of("{0} could not be told its program: {1}", client, e.getMessage()), e);
         }
     }
 
@@ -154,7 +155,7 @@ final class Copy implements Program {
             sink.accept(new Report(clock.instant(), client, reported.what(), reported.value(), reported.overlaps()));
         } catch (RuntimeException e) {
             // Whoever asks for the end hears of it; until then the program must not go on unheard.
-            fail("A report of " + client + " was not taken in: " + e.getMessage(), e);
+            fail(Texts.of("A report of {0} was not taken in: {1}", client, e.getMessage()), e);
             jvm.kill();
         }
     }
@@ -205,7 +206,7 @@ final class Copy implements Program {
         try {
             jvm.pause();
         } catch (IOException e) {
-            throw new ClusterException("Cannot pause " + client + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot pause {0} ({1}).", client, e.getMessage()), e);
         }
     }
 
@@ -214,7 +215,7 @@ final class Copy implements Program {
         try {
             jvm.resume();
         } catch (IOException e) {
-            throw new ClusterException("Cannot resume " + client + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot resume {0} ({1}).", client, e.getMessage()), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package quorumbook.repl.engine;
 
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Result.Cause;
 import quorumbook.repl.engine.jvm.Ending;
 
@@ -20,19 +21,24 @@ final class Cut {
         }
         if (ending.get().limit().isPresent()) {
             return restarted(
-                    source, Cause.LIMIT, "The learner's JVM " + ending.get().inWords() + ".");
+                    source,
+                    Cause.LIMIT,
+                    Texts.of("The learner's JVM {0}.", ending.get().inWords()));
         }
         if (asked.isPresent() && ending.get().killed()) {
-            String why = asked.get() == Cause.TIME_LIMIT ? "ran longer than a snippet may and " : "";
-            return restarted(
-                    source, asked.get(), "The snippet " + why + "did not stop when asked, so its JVM was ended.");
+            String what = asked.get() == Cause.TIME_LIMIT
+                    ? "The snippet ran longer than a snippet may and did not stop when asked, so its JVM was ended."
+                    : "The snippet did not stop when asked, so its JVM was ended.";
+            return restarted(source, asked.get(), what);
         }
         return restarted(
-                source, cause(ending.get()), "The learner's JVM " + ending.get().inWords() + ".");
+                source,
+                cause(ending.get()),
+                Texts.of("The learner's JVM {0}.", ending.get().inWords()));
     }
 
     private static Result.Ended restarted(String source, Cause cause, String what) {
-        return new Result.Ended(source, cause, what + " " + LearnerJvm.DEFINITIONS_ARE_BACK, true);
+        return new Result.Ended(source, cause, Texts.of("{0} {1}", what, LearnerJvm.DEFINITIONS_ARE_BACK), true);
     }
 
     private static Cause cause(Ending ending) {

@@ -17,6 +17,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.Ending;
 
 /** An instance of the learner's program in a {@link HostJvm}. */
@@ -97,7 +98,7 @@ final class HostedProgram implements Program {
         try {
             current.complete(CallEnds.ofReply(reply));
         } catch (IOException e) {
-            fail("The program of %s could not be run: %s".formatted(client, e.getMessage()), e);
+            fail(Texts.of("The program of {0} could not be run: {1}", client, e.getMessage()), e);
         }
     }
 
@@ -109,7 +110,7 @@ final class HostedProgram implements Program {
         try {
             sink.accept(report);
         } catch (RuntimeException e) {
-            fail("A report of %s could not be handled: %s".formatted(client, e.getMessage()), e);
+            fail(Texts.of("A report of {0} could not be handled: {1}", client, e.getMessage()), e);
             kill();
         }
     }

@@ -14,6 +14,7 @@ import quorumbook.agent.Message;
 import quorumbook.agent.Op;
 import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.jvm.Ending;
 import quorumbook.repl.engine.jvm.JvmEnded;
@@ -67,7 +68,7 @@ final class LearnerJvm implements AutoCloseable {
         try {
             jvm = Optional.of(ChildJvm.start(launch, new Hearing()));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start the learner's JVM: " + e.getMessage(), e);
+            throw new UncheckedIOException(Texts.of("cannot start the learner's JVM: {0}", e.getMessage()), e);
         }
     }
 
@@ -239,18 +240,18 @@ final class LearnerJvm implements AutoCloseable {
 
         @Override
         public void event(String sentence) {
-            output.event(sentence);
+            output.event(Texts.of(sentence));
         }
 
         @Override
         public void report(Reported reported) {
-            output.event(("reported: " + reported.what() + " " + reported.value()).strip());
+            output.event(Texts.of("reported: {0}", (reported.what() + " " + reported.value()).stripTrailing()));
         }
 
         @Override
         public void ended(Ending ending) {
             if (ending.started()) {
-                output.event("the learner's JVM " + ending.inWords() + ". " + DEFINITIONS_ARE_BACK);
+                output.event(Texts.of("the learner's JVM {0}. {1}", ending.inWords(), DEFINITIONS_ARE_BACK));
                 start();
             }
         }

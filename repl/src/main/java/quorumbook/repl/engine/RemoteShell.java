@@ -12,6 +12,7 @@ import java.util.Optional;
 import quorumbook.agent.Text;
 import quorumbook.labs.cell.Limit;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Result.Cause;
 
 /**
@@ -187,8 +188,9 @@ final class RemoteShell implements Shell {
     }
 
     private static String sentence() {
-        return "What was to be compiled " + Limit.COMPILATION.words() + " (" + Limit.COMPILATION
-                + "); nothing more of this submission is compiled.";
+        return Texts.of(
+                "What was to be compiled {0} ({1}); nothing more of this submission is compiled.",
+                Limit.COMPILATION.words(), Limit.COMPILATION);
     }
 
     @FunctionalInterface
@@ -225,7 +227,8 @@ final class RemoteShell implements Shell {
         compiler.close();
         if (compiler.wasStarved()) {
             settings.ground()
-                    .failed("could not be told what to run: the machine has not the time or the memory to compile it");
+                    .failed(
+                            "could not be told what to run: the machine does not have the time or the memory to compile it");
         } else {
             settings.ground().noted(Limit.COMPILATION);
         }

@@ -2,6 +2,7 @@ package quorumbook.repl.engine;
 
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /** What became of one snippet. */
 public sealed interface Result {
@@ -104,7 +105,7 @@ public sealed interface Result {
         public List<String> shown() {
             List<String> lines = Shown.problems(problems);
             lostVariable.ifPresent(
-                    name -> lines.add("|  The variable " + name + " of before is gone; declare it again."));
+                    name -> lines.add(Texts.of("|  The variable {0} of before is gone; declare it again.", name)));
             return lines;
         }
     }
@@ -123,7 +124,7 @@ public sealed interface Result {
 
         @Override
         public List<String> shown() {
-            return List.of("|  " + sentence);
+            return List.of(Texts.of("|  {0}", sentence));
         }
     }
 

@@ -2,6 +2,8 @@ package quorumbook.repl.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 
 /** Failures and problems in the words and lines of {@code jshell}. */
 final class Shown {
@@ -28,6 +30,14 @@ final class Shown {
         }
     }
 
+    /** Our advice below the compiler's message stays translatable. */
+    private static Stream<String> linesOf(String message) {
+        return Texts.sourceOf(message)
+                .filter(source -> source.template().equals("{0}\n{1}"))
+                .map(source -> source.arguments().stream().flatMap(Shown::linesOf))
+                .orElseGet(() -> message.matches(".+") ? Stream.of(message) : message.lines());
+    }
+
     static List<String> problems(List<Problem> problems) {
         List<String> lines = new ArrayList<>();
         for (Problem problem : problems) {
@@ -35,7 +45,7 @@ final class Shown {
             if (!problem.file().isEmpty()) {
                 lines.add("|  " + problem.file() + ":" + problem.line());
             }
-            problem.message().lines().forEach(line -> lines.add("|  " + line));
+            linesOf(problem.message()).forEach(line -> lines.add(Texts.of("|  {0}", line)));
             lines.add("|  " + problem.lineText());
             lines.add("|  " + problem.marks());
         }

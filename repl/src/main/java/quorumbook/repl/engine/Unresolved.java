@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
+import quorumbook.labs.text.Texts;
 
 /** What declarations mention that is not declared itself yet. */
 record Unresolved(JShell shell) {
@@ -29,6 +30,6 @@ record Unresolved(JShell shell) {
     }
 
     static String inWords(DeclarationSnippet snippet, List<String> missing) {
-        return snippet.name() + " cannot be used until " + String.join(", and ", missing) + " is declared";
+        return Texts.of("{0} cannot be used until {1} is declared", snippet.name(), Texts.join(", and ", missing));
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.repl.engine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.jvm.Launch;
 
@@ -12,7 +13,8 @@ record WarmJvm(ChildJvm jvm, Overheard overheard) {
         try {
             return new WarmJvm(ChildJvm.start(launch, overheard), overheard);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start a JVM for the learner's program: " + e.getMessage(), e);
+            throw new UncheckedIOException(
+                    Texts.of("cannot start a JVM for the learner's program: {0}", e.getMessage()), e);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.Launch;
 
 /** JVMs that are forked ahead, for copies of the learner's program: the fourth is there as fast as the first. */
@@ -70,7 +71,7 @@ public final class WarmPool implements AutoCloseable {
         try {
             return WarmJvm.fork(launch);
         } catch (UncheckedIOException e) {
-            throw new ClusterException(e.getMessage() + " Free some memory, then try again.", e);
+            throw new ClusterException(Texts.of("{0} Free some memory, then try again.", e.getMessage()), e);
         }
     }
 

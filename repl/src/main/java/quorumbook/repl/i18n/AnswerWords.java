@@ -2,6 +2,7 @@ package quorumbook.repl.i18n;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -9,10 +10,32 @@ import java.util.stream.Stream;
 public final class AnswerWords {
     private static final int MAX_READINGS = 256;
 
-    private AnswerWords() {}
+    /** For sessions without questions. */
+    public static final AnswerWords NONE = new AnswerWords(new Languages(List.of()));
+
+    private final Languages languages;
+    private final Map<String, Translator> loaded = new ConcurrentHashMap<>();
+
+    public AnswerWords(Languages languages) {
+        this.languages = languages;
+    }
+
+    /** Tries every installed language, so that the selected one cannot change a verdict. An English answer loads no catalogue. */
+    public String inEnglish(String answer, Predicate<String> isReadable) {
+        if (isReadable.test(answer)) {
+            return answer;
+        }
+        return languages.tags().stream()
+                .map(tag -> loaded.computeIfAbsent(tag, languages::load))
+                .filter(translator -> !translator.answers().isEmpty())
+                .map(translator -> inEnglish(translator, answer, isReadable))
+                .filter(isReadable)
+                .findFirst()
+                .orElse(answer);
+    }
 
     /** One word may stand for several English ones, such as "no" and "none", so the question chooses among the readings. */
-    public static String inEnglish(Translator translator, String answer, Predicate<String> isReadable) {
+    static String inEnglish(Translator translator, String answer, Predicate<String> isReadable) {
         if (isReadable.test(answer)) {
             return answer;
         }
@@ -32,6 +55,7 @@ public final class AnswerWords {
                 .filter(entry ->
                         Stream.of(entry.getValue().split("\\s*\\|\\s*")).anyMatch(word::equalsIgnoreCase))
                 .map(Map.Entry::getKey)
+                .sorted()
                 .toList();
         return meanings.isEmpty() ? List.of(word) : meanings;
     }

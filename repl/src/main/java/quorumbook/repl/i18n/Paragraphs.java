@@ -22,6 +22,9 @@ public final class Paragraphs {
             "\"(?:[^\"\\\\\n]++|\\\\.)*+\"|(?<start>^ *// |// )(?<text>.+(?:\n\\k<start>(?!TODO).+)*+)",
             Pattern.MULTILINE);
 
+    private static final Pattern JAVADOC = Pattern.compile("/\\*\\*(?: |\n \\* )(?<text>(?s:.+?))\\s+\\*/");
+    private static final Pattern SENTENCE = Pattern.compile("(?<=[( ])\"(?<text>[A-Za-z]+(?: [^\\s\"\\\\]+){3,})");
+
     private Paragraphs() {}
 
     /** Runnable blocks stay as they are. */
@@ -80,6 +83,22 @@ public final class Paragraphs {
             String text = replace.apply(key);
             return text.equals(key) ? "$0" : with(unit, "text", text.replace("\n", "\n" + unit.group("start")));
         });
+    }
+
+    /** For the IDE project's own classes. The units are line comments, Javadoc, and strings of at least four words. */
+    public static String ofProjectClass(String java, UnaryOperator<String> replace) {
+        Matcher javadoc = JAVADOC.matcher(ofComments(java, replace));
+        Matcher sentence = SENTENCE.matcher(javadoc.replaceAll(any -> {
+            String key = javadoc.group("text").replaceAll("\n *\\* ", " ");
+            String text = replace.apply(key);
+            return text.equals(key) ? "$0" : with(javadoc, "text", text);
+        }));
+        return sentence.replaceAll(any -> with(
+                sentence,
+                "text",
+                replace.apply(sentence.group("text"))
+                        .replaceAll("[\"\\\\]", "\\\\$0")
+                        .replace("\n", "\\n")));
     }
 
     private static String with(Matcher unit, String group, String text) {

@@ -21,7 +21,7 @@ public final class CheckResults {
         for (Report.Judged each : report.judged()) {
             Report alone = new Report(report.lab(), report.seed(), List.of(each), report.history());
             values.put(each.check().id() + ".verdict", each.verdict().word());
-            values.put(each.check().id() + ".message", Verdicts.claims(alone).plainText());
+            values.put(each.check().id() + ".message", Verdicts.claims(alone).translatedText());
         }
         IdeProject.store(file, values);
     }

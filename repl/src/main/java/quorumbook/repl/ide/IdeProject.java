@@ -16,6 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Paragraphs;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.StarterMark;
 import quorumbook.repl.runtime.ClassPaths;
@@ -42,14 +44,23 @@ public record IdeProject(Path folder) {
         return folder.resolve(".quorumbook").resolve(name);
     }
 
-    /** Adds the files that are missing. */
+    /** Adds the files that are missing, in the book's language. */
     public Written write(Book book, Path home) throws IOException {
+        try (Translator.Scope ignored = book.translator().selectForThread()) {
+            return writeFiles(book, home);
+        }
+    }
+
+    private Written writeFiles(Book book, Path home) throws IOException {
         ProjectLibraries libraries = new ProjectLibraries(ClassPaths.ide());
         Map<String, String> settings =
                 new HashMap<>(Map.of("home", home.toAbsolutePath().toString()));
         book.course()
                 .ifPresent(course ->
                         settings.put("course", course.root().toAbsolutePath().toString()));
+        if (!book.translator().isEnglish()) {
+            settings.put("lang", book.translator().language());
+        }
         store(ours("project.properties"), settings);
         AtomicFiles.write(ours("class-path"), libraries.argumentFile());
         Map<String, String> values = new HashMap<>(libraries.pomValues());
@@ -75,8 +86,11 @@ public record IdeProject(Path folder) {
                 .flatMap(id -> book
                         .starter(id)
                         .flatMap(starter -> book.lab(id)
-                                .map(lab ->
-                                        new SolutionClass(lab, book.title(id), Reading.task(book.lesson(id)), starter)))
+                                .map(lab -> new SolutionClass(
+                                        lab,
+                                        book.translator().text(book.title(id)),
+                                        Reading.task(book.translator().lesson(book.lesson(id))),
+                                        starter)))
                         .stream())
                 .toList();
     }
@@ -89,11 +103,18 @@ public record IdeProject(Path folder) {
         }
         try (InputStream in = Objects.requireNonNull(IdeProject.class.getResourceAsStream(template + ".txt"))) {
             String text = PLACEHOLDER
-                    .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .matcher(translated(name, new String(in.readAllBytes(), StandardCharsets.UTF_8)))
                     .replaceAll(found -> Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
             AtomicFiles.write(file, name.endsWith(JavaFile.SUFFIX) ? StarterMark.addTo(text) : text);
         }
         return true;
+    }
+
+    private static String translated(String name, String template) {
+        if (name.endsWith(JavaFile.SUFFIX)) {
+            return Paragraphs.ofProjectClass(template, Translator.current()::lookUp);
+        }
+        return name.endsWith(".md") ? Translator.current().markdown(template) : template;
     }
 
     static void store(Path file, Map<String, String> values) throws IOException {

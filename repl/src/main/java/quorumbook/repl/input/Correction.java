@@ -1,5 +1,7 @@
 package quorumbook.repl.input;
 
+import quorumbook.labs.text.Texts;
+
 /** A kind of change that {@link NormalizedText} makes. */
 public enum Correction {
     QUOTES("word-processor quotes", "they are read as plain quotes"),
@@ -19,6 +21,6 @@ public enum Correction {
     }
 
     String remark(String file, int firstLine) {
-        return "%s has %s, first in line %d; %s.".formatted(file, found, firstLine, consequence);
+        return Texts.of("{0} has {1}, first in line {2}; {3}.", file, found, firstLine, consequence);
     }
 }

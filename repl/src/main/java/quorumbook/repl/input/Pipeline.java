@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.ShellOperators.Part;
 
 /**
@@ -130,13 +131,13 @@ public record Pipeline(
 
     private static String file(String after, List<String> words) {
         if (words.size() != 1) {
-            throw unsupported("Exactly one file name must follow '%s'".formatted(after));
+            throw unsupported(Texts.of("Exactly one file name must follow '{0}'", after));
         }
         return words.get(0);
     }
 
     /** @param problem a sentence without its full stop */
     public static IllegalArgumentException unsupported(String problem) {
-        return new IllegalArgumentException(problem + ", so nothing was run. " + SUPPORTED);
+        return new IllegalArgumentException(Texts.of("{0}, so nothing was run. {1}", problem, SUPPORTED));
     }
 }

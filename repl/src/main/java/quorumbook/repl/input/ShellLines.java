@@ -103,7 +103,9 @@ public final class ShellLines {
             rule(
                     "(?:echo|printf)\\s+['\"]?([a-z]{4})['\"]?\\s*\\|\\s*(?:nc|ncat|netcat)\\s.*",
                     line -> fourLetterWord(line.group(1))),
-            rule("(?:nc|telnet)" + NOT_JAVA + ".+", line -> explain(NO_SHELL + "Type zk srvr for a four-letter word.")),
+            rule(
+                    "(?:nc|telnet)" + NOT_JAVA + ".+",
+                    line -> explain(Message.of("{0}Type zk srvr for a four-letter word.", NO_SHELL))),
             rule("help|\\?", line -> run("/help")),
             rule(
                     "[a-z]\\w*+\\s[^=(/\"]*\\|\\s*" + Language.KAFKA_TOOL + "\\s+--.*",
@@ -111,15 +113,15 @@ public final class ShellLines {
             rule(
                     PROGRAMS_WITH_ARGUMENT + "|(?:kubectl|podman|helm|confluent|jq|awk|sed|lsof|pkill|javac)" + NOT_JAVA
                             + ".+",
-                    line -> explain(NO_SHELL + "Use another terminal; /help lists what works here.")),
+                    line -> explain(Message.of("{0}Use another terminal; /help lists what works here.", NO_SHELL))),
             rule("quit|exit|:q", line -> explain("Type /exit to leave.")),
             rule(
                     "(?:" + FILE_PROGRAMS + ")" + NOT_JAVA + ".*",
-                    line -> explain(NO_SHELL + "Use another terminal, or Files.writeString in Java.")),
+                    line -> explain(Message.of("{0}Use another terminal, or Files.writeString in Java.", NO_SHELL))),
             rule(
                     "(?:" + OTHER_PROGRAMS + ")" + NOT_JAVA + ".*|\\.\\.?/\\w.*|" + Language.FOLDERS
                             + "[\\w-]+\\.sh(?:\\s.*)?",
-                    line -> explain(NO_SHELL + "Use another terminal; /help lists what works here.")));
+                    line -> explain(Message.of("{0}Use another terminal; /help lists what works here.", NO_SHELL))));
 
     /** No such line is longer, and the patterns backtrack. */
     static final int LONGEST = 4096;
@@ -195,7 +197,7 @@ public final class ShellLines {
     private static Translation withoutPrompt(Matcher line) {
         String rest = line.group(1) == null ? line.group(2) : line.group(1);
         return rest.startsWith("$ ") || Language.of(rest) == Language.JAVA
-                ? explain(NO_SHELL + "Use another terminal; /help lists what works here.")
+                ? explain(Message.of("{0}Use another terminal; /help lists what works here.", NO_SHELL))
                 : new Translation("", Optional.of(rest));
     }
 
@@ -212,7 +214,7 @@ public final class ShellLines {
 
     private static Translation fourLetterWord(String word) {
         return new Translation(
-                "Running this as: zk " + word + " (/cluster shows all servers)", Optional.of("zk " + word));
+                Message.of("Running this as: zk {0} (/cluster shows all servers)", word), Optional.of("zk " + word));
     }
 
     private static String node(String service) {
@@ -225,7 +227,7 @@ public final class ShellLines {
             return run("/cluster");
         }
         return action != null && List.of("start", "stop", "restart").contains(action)
-                ? explain("Type /%s and the server's name, for example: /%s %s".formatted(action, action, node))
+                ? explain(Message.of("Type /{0} and the server's name, for example: /{1} {2}", action, action, node))
                 : explain("Control the servers with /start, /stop and /restart; /cluster shows them.");
     }
 }

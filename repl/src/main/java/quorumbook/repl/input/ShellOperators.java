@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 
 /**
  * Cuts a command line at its unquoted pipes and redirections. Unlike a shell, it leaves such a character alone where it is
@@ -56,7 +57,7 @@ final class ShellOperators {
                 return parts;
             }
             if (!List.of("|", "<", ">", ">>").contains(operator)) {
-                throw Pipeline.unsupported("This prompt is not a shell and does not know '%s'".formatted(operator));
+                throw Pipeline.unsupported(Texts.of("This prompt is not a shell and does not know '{0}'", operator));
             }
             start = operators.end();
             at = start;

@@ -2,6 +2,7 @@ package quorumbook.repl.input;
 
 import java.util.ArrayList;
 import java.util.List;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.NotTextException;
 
@@ -26,7 +27,7 @@ public record SubmissionText(String text, List<String> remarks) {
         refuseControlCharacters(text);
         List<String> remarks = new ArrayList<>();
         if (decoded.isGuessed()) {
-            remarks.add(name + " is not UTF-8 and is read as " + decoded.encoding() + ".");
+            remarks.add(Texts.of("{0} is not UTF-8 and is read as {1}.", name, decoded.encoding()));
         }
         NormalizedText.of(text).firstLines().forEach((correction, line) -> remarks.add(correction.remark(name, line)));
         return new SubmissionText(text, remarks);

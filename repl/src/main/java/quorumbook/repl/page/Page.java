@@ -2,6 +2,7 @@ package quorumbook.repl.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import quorumbook.repl.i18n.Translator;
 
 /** What a command returns: parts to be shown one below the other. An empty page shows nothing. */
 public record Page(List<Part> parts) {
@@ -39,7 +40,12 @@ public record Page(List<Part> parts) {
 
     /** The words of the page without tones, one line a paragraph: for tests, files and logs. */
     public String plainText() {
-        return PlainText.of(this);
+        return new PlainText(Translator.ENGLISH).of(this);
+    }
+
+    /** Like {@link #plainText}, in the current language. */
+    public String translatedText() {
+        return new PlainText(Translator.current()).of(this);
     }
 
     /** Writes a page part by part. */

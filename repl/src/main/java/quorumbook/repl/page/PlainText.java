@@ -2,30 +2,32 @@ package quorumbook.repl.page;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import quorumbook.repl.i18n.Translator;
 
 /** A page as bare words. */
-final class PlainText {
-    private PlainText() {}
+record PlainText(Translator translator) {
 
-    static String of(Page page) {
-        return page.parts().stream().map(PlainText::of).collect(Collectors.joining("\n"));
+    String of(Page page) {
+        return page.parts().stream().map(this::of).collect(Collectors.joining("\n"));
     }
 
-    private static String of(Part part) {
+    private String of(Part part) {
         if (part instanceof Part.Line line) {
             return words(line.spans());
         }
         if (part instanceof Part.Markdown markdown) {
-            return markdown.source().stripTrailing();
+            return translator.value(markdown.source()).stripTrailing();
         }
         if (part instanceof Part.Verbatim verbatim) {
-            return verbatim.text().stripTrailing();
+            return translator.value(verbatim.text()).stripTrailing();
         }
         if (part instanceof Part.Table table) {
             String rows = table.rows().stream()
-                    .map(row -> row.stream().map(Span::text).collect(Collectors.joining("  ")))
+                    .map(row -> row.stream().map(this::text).collect(Collectors.joining("  ")))
                     .collect(Collectors.joining("\n"));
-            return table.header().isEmpty() ? rows : String.join("  ", table.header()) + "\n" + rows;
+            return table.header().isEmpty()
+                    ? rows
+                    : table.header().stream().map(translator::text).collect(Collectors.joining("  ")) + "\n" + rows;
         }
         if (part instanceof Part.Lanes lanes) {
             return lanes.rows().stream()
@@ -36,7 +38,11 @@ final class PlainText {
         return "";
     }
 
-    private static String words(List<Span> spans) {
-        return spans.stream().map(Span::text).collect(Collectors.joining());
+    private String text(Span span) {
+        return span.tone() == Tone.CODE ? translator.value(span.text()) : translator.text(span.text());
+    }
+
+    private String words(List<Span> spans) {
+        return spans.stream().map(this::text).collect(Collectors.joining());
     }
 }

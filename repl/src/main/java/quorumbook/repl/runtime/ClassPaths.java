@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Installation;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.text.Texts;
 
 /** Which of the program's jars other JVMs of ours get. */
 public final class ClassPaths {
@@ -28,7 +29,8 @@ public final class ClassPaths {
         try (Stream<Path> jars = Files.list(lib)) {
             return jars.sorted().toList();
         } catch (IOException e) {
-            throw new ClusterException("Kafka's tools are missing (" + lib + "). " + installation.repairAdvice(), e);
+            throw new ClusterException(
+                    Texts.of("Kafka's tools are missing ({0}). {1}", lib, installation.repairAdvice()), e);
         }
     }
 

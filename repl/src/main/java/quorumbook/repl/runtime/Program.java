@@ -231,7 +231,7 @@ public final class Program implements AutoCloseable {
 
     /** As {@link #sweep()}; reports it, and any later change of the runtime, on the screen's standard error. */
     public void sweep(Screen screen) {
-        notices = sentence -> screen.stream(Screen.Stream.ERR, sentence + "\n");
+        notices = sentence -> screen.stream(Screen.Stream.ERR, Texts.of("{0}\n", sentence));
         sweep().forEach(notices);
     }
 

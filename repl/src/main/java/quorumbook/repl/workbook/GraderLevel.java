@@ -43,12 +43,12 @@ public final class GraderLevel {
             return Page.empty();
         }
         Page.Writing page = Page.writing()
-                .line(Span.warning(
-                        "%s is graded with Java %d, which refuses these lines. Change them before you hand in:"
-                                .formatted(exercise, level)));
+                .line(Span.warning(Message.of(
+                        "{0} is graded with Java {1}, which refuses these lines. Change them before you hand in:",
+                        exercise, level)));
         for (Problem problem : refused) {
             page.indented(2, Span.code("  " + problem.lineText().strip()))
-                    .indented(4, Span.plain("    " + Problem.inAClause(List.of(problem))));
+                    .indented(4, Span.plain(Message.of("    {0}", Problem.inAClause(List.of(problem)))));
         }
         return page.done();
     }

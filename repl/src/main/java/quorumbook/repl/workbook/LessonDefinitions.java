@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.file.StoredFile;
@@ -62,7 +63,7 @@ public final class LessonDefinitions {
                 String text = StoredFile.text(file(lesson).orElseThrow());
                 byLesson.put(lesson, new InputReader(interpreters::isUnfinished).split(text));
             } catch (IOException e) {
-                warn("Your Java definitions of this lesson cannot be read (%s).".formatted(e));
+                warn(Texts.of("Your Java definitions of this lesson cannot be read ({0}).", e));
             }
         }
         return byLesson.getOrDefault(lesson, List.of());
@@ -83,7 +84,7 @@ public final class LessonDefinitions {
                 AtomicFiles.write(file(lesson).orElseThrow(), InputReader.write(now));
             }
         } catch (IOException e) {
-            warn("Your Java definitions cannot be stored (%s). They last until you leave.".formatted(e.getMessage()));
+            warn(Texts.of("Your Java definitions cannot be stored ({0}). They last until you leave.", e.getMessage()));
         }
     }
 

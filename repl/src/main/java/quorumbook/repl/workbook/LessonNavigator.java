@@ -11,6 +11,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -207,7 +208,10 @@ public final class LessonNavigator {
                 "Working here ends your unfinished attempt at {0} and clears its servers. Your lines are saved, and /restore runs them again when you return.",
                 book.syllabus().shortName(lesson.id())))));
         if (screen.isAttended()
-                && !screen.ask("Continue? [y/N] ").orElse("").strip().matches("(?i)y|yes")) {
+                && !screen.ask(Translator.current().text("Continue? [y/N] "))
+                        .orElse("")
+                        .strip()
+                        .matches("(?i)y|yes")) {
             throw new StartDeclinedException(howToReturn(lesson));
         }
         lesson.saveFiles();

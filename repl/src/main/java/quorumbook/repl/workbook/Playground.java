@@ -15,6 +15,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.course.PracticeCluster;
+import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -44,7 +45,8 @@ public final class Playground implements AutoCloseable {
                     return station.clusters();
                 },
                 Interpreters.of(program, station, screen),
-                screen);
+                screen,
+                AnswerWords.NONE);
         lab = new PracticeCluster(ID, cluster);
         session = host.start(lab, 0);
     }

@@ -42,7 +42,7 @@ public final class Workbook implements AutoCloseable {
             Supplier<Clusters> clusters) {
         this.program = program;
         this.book = book;
-        this.host = new SessionHost(clusters, Interpreters.of(program, screen), screen);
+        this.host = new SessionHost(clusters, Interpreters.of(program, screen), screen, book.answerWords());
         this.data = LearnerData.open(book, journal, host);
         this.navigator = new LessonNavigator(book, host, data, seeds);
     }

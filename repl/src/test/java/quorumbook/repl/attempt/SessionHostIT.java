@@ -14,6 +14,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.runtime.Clusters;
 import quorumbook.repl.runtime.Program;
@@ -48,7 +49,8 @@ class SessionHostIT {
 
     private static CapturingScreen sit(Program program) throws InterruptedException {
         CapturingScreen screen = new CapturingScreen();
-        try (SessionHost host = new SessionHost(program::clusters, Interpreters.of(program, screen), screen)) {
+        try (SessionHost host =
+                new SessionHost(program::clusters, Interpreters.of(program, screen), screen, AnswerWords.NONE)) {
             host.start(Catalogue.of(LabId.of("zookeeper/tree")), 1).attempt();
         }
         return screen;

@@ -138,7 +138,8 @@ final class CompilersIT {
                     .filter(child -> child.info().commandLine().orElse("").contains("-XX:+ExitOnOutOfMemoryError"))
                     .forEach(ProcessHandle::destroyForcibly);
 
-            assertThatThrownBy(() -> java.evaluate("1 + 1")).hasMessageContaining("has not the time or the memory");
+            assertThatThrownBy(() -> java.evaluate("1 + 1"))
+                    .hasMessageContaining("does not have the time or the memory");
         }
         assertThat(NOTED).isEmpty();
     }

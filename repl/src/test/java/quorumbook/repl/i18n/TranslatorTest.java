@@ -86,6 +86,18 @@ class TranslatorTest {
         assertThat(inEnglish("也许", AnswerType.yesOrNo())).isEqualTo("也许");
     }
 
+    @Test
+    void theWordsOfAnUnselectedLanguageAreLoadedOnlyForAnUnreadableAnswer(@TempDir Path folder) throws IOException {
+        Path catalogue = Files.createDirectories(folder.resolve("po/zh")).resolve("words.po");
+        AnswerWords words = new AnswerWords(new Languages(List.of(folder)));
+        assertThat(words.inEnglish("yes", "yes"::equals)).isEqualTo("yes");
+
+        Files.writeString(catalogue, "msgctxt \"answer\"\nmsgid \"yes\"\nmsgstr \"是|会\"\n");
+
+        assertThat(words.inEnglish("会", "yes"::equals)).isEqualTo("yes");
+        assertThat(words.inEnglish("也许", "yes"::equals)).isEqualTo("也许");
+    }
+
     private String inEnglish(String answer, AnswerType<?> type) {
         return AnswerWords.inEnglish(
                 chinese,

@@ -65,6 +65,19 @@ class IdeProjectTest {
     }
 
     @Test
+    void aChineseProjectCompilesAndItsTestsAskForChinese() throws IOException {
+        folder = temporary.resolve("zh");
+        new IdeProject(folder).write(BOOK.withLanguage("zh"), HOME);
+
+        assertThat(Files.readString(folder.resolve("src/main/java/zookeeper/LockSolution.java")))
+                .containsPattern("\n \\* .*\\p{IsHan}")
+                .containsPattern("// TODO.*\\p{IsHan}");
+        assertThat(Files.readString(folder.resolve(".quorumbook/project.properties")))
+                .contains("lang=zh");
+        everyStarterCompilesAsAClassWithTheInstalledJars();
+    }
+
+    @Test
     void everyStarterCompilesAsAClassWithTheInstalledJars() throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "@" + folder.resolve(".quorumbook/class-path"), "-encoding", "UTF-8", "-d", temporary.toString()));

@@ -28,6 +28,7 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.cluster.Truncation;
 import quorumbook.labs.cluster.VerbRules;
 import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.text.Texts;
 
 /** A cluster whose nodes are containers. */
 final class ContainerCluster implements Cluster {
@@ -205,7 +206,7 @@ final class ContainerCluster implements Cluster {
             List<String> healed = new ArrayList<>(ground.heal(id));
             healed.addAll(ground.isolations().rejoin(node));
             if (healed.isEmpty()) {
-                throw new ClusterException(id + " is not isolated, and no link of it is cut.");
+                throw new ClusterException(Texts.of("{0} is not isolated, and no link of it is cut.", id));
             }
             return witness.rejoined(node, healed);
         });
@@ -229,8 +230,9 @@ final class ContainerCluster implements Cluster {
     /** No image that is used here has the command for that. */
     @Override
     public Proof delay(NodeId one, NodeId other, Duration by) {
-        throw new ClusterException("The container runtime cannot slow down the link between " + one + " and " + other
-                + ". Try --runtime processes.");
+        throw new ClusterException(Texts.of(
+                "The container runtime cannot slow down the link between {0} and {1}. Try --runtime processes.",
+                one, other));
     }
 
     @Override
@@ -262,7 +264,7 @@ final class ContainerCluster implements Cluster {
     public Proof configure(NodeId id, String text) {
         return verb("configured", id, any -> {}, node -> {
             node.configure(text);
-            return List.of(node.recipe().files().name() + " was written");
+            return List.of(Texts.of("{0} was written", node.recipe().files().name()));
         });
     }
 
@@ -298,8 +300,9 @@ final class ContainerCluster implements Cluster {
             return new Proof(id, past, began, effect.apply(node(id)));
         } catch (DockerException e) {
             throw new ClusterException(
-                    id + " was not " + past + "; the Docker engine says: "
-                            + String.valueOf(e.getMessage()).strip(),
+                    Texts.of(
+                            "{0} was not {1}; the Docker engine says: {2}",
+                            id, past, String.valueOf(e.getMessage()).strip()),
                     e);
         }
     }
@@ -307,7 +310,7 @@ final class ContainerCluster implements Cluster {
     private void mustBeAble(NodeId id, Capability zooKeeper, Capability kafka, String why) {
         node(id);
         if (!capabilities.contains(id.kind() == NodeId.Kind.ZK ? zooKeeper : kafka)) {
-            throw new ClusterException("The container runtime cannot cut off " + id + " here: " + why + ".");
+            throw new ClusterException(Texts.of("The container runtime cannot cut off {0} here: {1}.", id, why));
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.text.Texts;
 
 /** One server's container: what can be done to it, and what it looks like from outside. Decides nothing. */
 public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String name, String container) {
@@ -38,7 +39,7 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
     static ContainerNode create(Engine engine, Recipe recipe, String name, Networks networks, Labels labels) {
         NodeId id = recipe.node().id();
         String container = engine.ask(
-                "creating " + id,
+                Texts.of("creating {0}", id),
                 docker -> command(docker, recipe, name, networks, labels).exec().getId());
         ContainerNode node = new ContainerNode(engine, labels, recipe, name, container);
         networks.join(id, container);
@@ -85,7 +86,8 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
                     docker -> docker.inspectContainerCmd(container).exec().getState());
         } catch (NotFoundException e) {
             throw new ClusterException(
-                    "The container " + name + " of " + id() + " was removed by somebody else. Begin the lab anew.", e);
+                    Texts.of("The container {0} of {1} was removed by somebody else. Begin the lab anew.", name, id()),
+                    e);
         }
     }
 
@@ -144,7 +146,7 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
         return contents()
                 .file(recipe.configurationFile())
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .orElseThrow(() -> new ClusterException("Cannot read the configuration of " + id() + "."));
+                .orElseThrow(() -> new ClusterException(Texts.of("Cannot read the configuration of {0}.", id())));
     }
 
     void configure(String text) {
@@ -173,7 +175,7 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
 
     /** Copies the data folder of the stopped container into a file, as the engine gives it out. */
     void keep(Path archive) throws IOException {
-        engine.ask("reading the data folder of " + id(), docker -> {
+        engine.ask(Texts.of("reading the data folder of {0}", id()), docker -> {
             try (InputStream data = docker.copyArchiveFromContainerCmd(
                             container, recipe.place().data())
                     .exec()) {
@@ -206,7 +208,7 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
         String data = recipe.place().data();
         List<String> left = Errand.run(
                         engine,
-                        "wiping " + id(),
+                        Texts.of("wiping {0}", id()),
                         "",
                         Map.of(),
                         docker -> docker.createContainerCmd(recipe.image().name())
@@ -219,7 +221,8 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
                                         .withVolumesFrom(new VolumesFrom(container))))
                 .said();
         if (!left.isEmpty()) {
-            throw new ClusterException("wiping " + id() + " left " + String.join(", ", left) + " in its data folder");
+            throw new ClusterException(
+                    Texts.of("wiping {0} left {1} in its data folder", id(), String.join(", ", left)));
         }
     }
 

@@ -62,7 +62,7 @@ public record Place(String data, String libraries, Optional<String> user) {
         if (software == Software.ZOOKEEPER
                 && (image.workingFolder().isEmpty() || image.workingFolder().equals("/"))) {
             throw new ClusterException(Texts.of(
-                    "The image {0} has not the layout of the official zookeeper image: its working folder"
+                    "The image {0} does not have the layout of the official zookeeper image: its working folder"
                             + " should be that of ZooKeeper, with the jars in lib. Set {1} to another image.",
                     image.name(), Images.variable(software)));
         }

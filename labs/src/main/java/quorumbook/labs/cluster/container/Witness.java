@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.text.Texts;
 
 /** Sees for itself that a verb took effect; the engine's "done" alone is no proof. */
 record Witness(Networks networks, Clock clock) {
@@ -24,7 +25,7 @@ record Witness(Networks networks, Clock clock) {
     List<String> running(ContainerNode node, String verb) {
         ContainerState state = see(
                 node, verb, seen -> Boolean.TRUE.equals(seen.getRunning()) && !Boolean.TRUE.equals(seen.getPaused()));
-        return List.of("container " + node.name() + " runs as process " + state.getPidLong());
+        return List.of(Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong()));
     }
 
     /** A server with a bad configuration may have exited again before the first look. */
@@ -33,8 +34,10 @@ record Witness(Networks networks, Clock clock) {
                 node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
         return List.of(
                 Boolean.TRUE.equals(state.getRunning())
-                        ? "container " + node.name() + " runs as process " + state.getPidLong()
-                        : "container " + node.name() + " ran, and has exited with code " + state.getExitCodeLong());
+                        ? Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong())
+                        : Texts.of(
+                                "container {0} ran, and has exited with code {1}",
+                                node.name(), state.getExitCodeLong()));
     }
 
     List<String> ended(ContainerNode node, String verb) {
@@ -42,29 +45,29 @@ record Witness(Networks networks, Clock clock) {
         long code = Optional.ofNullable(state.getExitCodeLong()).orElse(-1L);
         String how = "stopped".equals(verb) && code == KILLED ? ", killed because it did not end when asked" : "";
         List<String> evidence = new ArrayList<>();
-        evidence.add("container " + node.name() + " has exited with code " + code + how);
+        evidence.add(Texts.of("container {0} has exited with code {1}{2}", node.name(), code, how));
         if (!answers(node)) {
-            evidence.add(address(node) + " refuses");
+            evidence.add(Texts.of("{0} refuses", address(node)));
         }
         return evidence;
     }
 
     List<String> paused(ContainerNode node) {
         see(node, "paused", seen -> Boolean.TRUE.equals(seen.getPaused()));
-        return List.of("container " + node.name() + " is frozen");
+        return List.of(Texts.of("container {0} is frozen", node.name()));
     }
 
     List<String> wiped(ContainerNode node, List<String> left) {
-        String what = left.isEmpty() ? "is empty" : "holds " + String.join(", ", left) + " and nothing else";
-        return List.of("the data folder of " + node.id() + " " + what);
+        String what = left.isEmpty() ? "is empty" : Texts.of("holds {0} and nothing else", String.join(", ", left));
+        return List.of(Texts.of("the data folder of {0} {1}", node.id(), what));
     }
 
     List<String> isolated(ContainerNode node) {
         await(node, "isolated", () -> address(node, networks).isEmpty());
         List<String> evidence = new ArrayList<>();
-        evidence.add(node.id() + " has no address any more on the network of its peers");
+        evidence.add(Texts.of("{0} has no address any more on the network of its peers", node.id()));
         if (answers(node)) {
-            evidence.add(address(node) + " still accepts clients");
+            evidence.add(Texts.of("{0} still accepts clients", address(node)));
         }
         return evidence;
     }
@@ -74,7 +77,8 @@ record Witness(Networks networks, Clock clock) {
         List<String> evidence = new ArrayList<>(healed);
         if (node.isRunning()) {
             await(node, "rejoined", () -> address(node, networks).isPresent());
-            address(node, networks).ifPresent(address -> evidence.add(node.id() + " has the address " + address));
+            address(node, networks)
+                    .ifPresent(address -> evidence.add(Texts.of("{0} has the address {1}", node.id(), address)));
         }
         return evidence;
     }
@@ -90,8 +94,9 @@ record Witness(Networks networks, Clock clock) {
                 return sight.value();
             }
             String last = sight.last().map(ContainerState::getStatus).orElse("unknown");
-            throw new Trouble(node.id() + " was not " + verb + " within " + EFFECT.toSeconds()
-                    + " s: the engine says that its container is " + last);
+            throw new Trouble(Texts.of(
+                    "{0} was not {1} within {2} s: the engine says that its container is {3}",
+                    node.id(), verb, EFFECT.toSeconds(), last));
         } catch (InterruptedException e) {
             throw interrupted(node, verb, e);
         }
@@ -100,7 +105,7 @@ record Witness(Networks networks, Clock clock) {
     private static void await(ContainerNode node, String verb, Callable<Boolean> effect) {
         try {
             if (!Eventually.holds(EFFECT, effect)) {
-                throw new Trouble(node.id() + " was not " + verb + " within " + EFFECT.toSeconds() + " s");
+                throw new Trouble(Texts.of("{0} was not {1} within {2} s", node.id(), verb, EFFECT.toSeconds()));
             }
         } catch (InterruptedException e) {
             throw interrupted(node, verb, e);
@@ -109,7 +114,7 @@ record Witness(Networks networks, Clock clock) {
 
     private static ClusterException interrupted(ContainerNode node, String verb, InterruptedException e) {
         Thread.currentThread().interrupt();
-        return new ClusterException("interrupted before " + node.id() + " was seen " + verb, e);
+        return new ClusterException(Texts.of("interrupted before {0} was seen {1}", node.id(), verb), e);
     }
 
     private static boolean answers(ContainerNode node) {

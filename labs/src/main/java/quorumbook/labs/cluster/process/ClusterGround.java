@@ -20,6 +20,7 @@ import quorumbook.labs.cluster.config.Address;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.Layout;
 import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.text.Texts;
 
 /** What a cluster stands on before any server runs: a folder, ports, links, and the files that each server reads. */
 final class ClusterGround {
@@ -89,7 +90,8 @@ final class ClusterGround {
         if (spec instanceof HandInstalled theirs) {
             Path configuration = theirs.configuration(node.id());
             if (!Files.isRegularFile(configuration)) {
-                throw new ClusterException(node.id() + " cannot start: there is no file " + configuration + ".");
+                throw new ClusterException(
+                        Texts.of("{0} cannot start: there is no file {1}.", node.id(), configuration));
             }
             node.lay(configuration, files(node));
         }
@@ -158,7 +160,8 @@ final class ClusterGround {
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (IOException e) {
-            throw new ClusterException("Cannot remove " + folder + " (" + e.getMessage() + "). It can be deleted.", e);
+            throw new ClusterException(
+                    Texts.of("Cannot remove {0} ({1}). It can be deleted.", folder, e.getMessage()), e);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

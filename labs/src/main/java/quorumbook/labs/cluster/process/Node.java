@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.text.Texts;
 
 /**
  * One server of a cluster, whether it runs or not: its folder, its ports, its process. Its effects are guarded by the cluster's
@@ -104,15 +105,15 @@ final class Node {
                 .last()
                 .flatMap(port -> port);
         if (taken.isPresent()) {
-            throw new PortTaken("Port " + taken.get() + " of " + id()
-                    + " is held by another program on this machine. End that program, or "
-                    + ports.others() + ".");
+            throw new PortTaken(Texts.of(
+                    "Port {0} of {1} is held by another program on this machine. End that program, or {2}.",
+                    taken.get(), id(), ports.others()));
         }
         Child started = Child.start(command, folder, folder.resolve(CONSOLE));
         child = started;
         fate = Fate.RUNNING;
         pids.add(started);
-        return List.of("process " + started.pid() + " runs");
+        return List.of(Texts.of("process {0} runs", started.pid()));
     }
 
     List<String> stop() throws InterruptedException {
@@ -122,10 +123,11 @@ final class Node {
         current.terminate();
         if (!current.awaitEnd(STOP_PATIENCE)) {
             fate = before;
-            throw new Trouble(id() + " was asked to end and still runs after " + STOP_PATIENCE.toSeconds()
-                    + " s. /kill " + id() + " ends it without asking.");
+            throw new Trouble(Texts.of(
+                    "{0} was asked to end and still runs after {1} s. /kill {2} ends it without asking.",
+                    id(), STOP_PATIENCE.toSeconds(), id()));
         }
-        return ended(current, "process " + current.pid() + " ended with exit code " + current.exitCode());
+        return ended(current, Texts.of("process {0} ended with exit code {1}", current.pid(), current.exitCode()));
     }
 
     List<String> kill() throws InterruptedException {
@@ -133,16 +135,16 @@ final class Node {
         fate = Fate.ENDED;
         current.kill();
         if (!current.awaitEnd(SIGNAL_PATIENCE)) {
-            throw new Trouble("Process " + current.pid() + " of " + id() + " was killed and is still there.");
+            throw new Trouble(Texts.of("Process {0} of {1} was killed and is still there.", current.pid(), id()));
         }
-        return ended(current, "process " + current.pid() + " is gone");
+        return ended(current, Texts.of("process {0} is gone", current.pid()));
     }
 
     private List<String> ended(Child gone, String how) {
         pids.remove(gone);
         List<String> evidence = new ArrayList<>(List.of(how));
         if (Ports.refuses(ports.address().client().port())) {
-            evidence.add(ports.address().client() + " refuses");
+            evidence.add(Texts.of("{0} refuses", ports.address().client()));
         }
         return evidence;
     }
@@ -152,7 +154,7 @@ final class Node {
         Signals.freeze(current.pid());
         awaitState(current.pid(), "T", true);
         fate = Fate.FROZEN;
-        return List.of("process " + current.pid() + " is in state T (stopped)");
+        return List.of(Texts.of("process {0} is in state T (stopped)", current.pid()));
     }
 
     List<String> resume() throws InterruptedException {
@@ -160,13 +162,14 @@ final class Node {
         Signals.thaw(current.pid());
         awaitState(current.pid(), "T", false);
         fate = Fate.RUNNING;
-        return List.of("process " + current.pid() + " is in state " + Signals.state(current.pid()));
+        return List.of(Texts.of("process {0} is in state {1}", current.pid(), Signals.state(current.pid())));
     }
 
     private void awaitState(long pid, String state, boolean wanted) throws InterruptedException {
         if (!Eventually.holds(SIGNAL_PATIENCE, () -> Signals.state(pid).equals(state) == wanted)) {
-            throw new Trouble("Process " + pid + " of " + id() + " is in state " + Signals.state(pid) + ", "
-                    + SIGNAL_PATIENCE.toSeconds() + " s after the signal.");
+            throw new Trouble(Texts.of(
+                    "Process {0} of {1} is in state {2}, {3} s after the signal.",
+                    pid, id(), Signals.state(pid), SIGNAL_PATIENCE.toSeconds()));
         }
     }
 
@@ -196,7 +199,7 @@ final class Node {
         try {
             return serverLog(LAST_WORDS).stream().anyMatch(line -> line.contains("Address already in use"));
         } catch (IOException e) {
-            throw new ClusterException("Cannot read the server log of " + id() + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot read the server log of {0} ({1}).", id(), e.getMessage()), e);
         }
     }
 
@@ -217,7 +220,7 @@ final class Node {
         Path data = disk.data();
         Path file = data.resolve(path).normalize();
         if (!file.startsWith(data)) {
-            throw new ClusterException(path + " leads out of the data folder of " + id() + ".");
+            throw new ClusterException(Texts.of("{0} leads out of the data folder of {1}.", path, id()));
         }
         return file;
     }

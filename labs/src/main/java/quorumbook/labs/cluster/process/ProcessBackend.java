@@ -31,6 +31,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 
 /** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
 public final class ProcessBackend implements Backend {
@@ -75,7 +76,7 @@ public final class ProcessBackend implements Backend {
         Optional<String> missing = jars.missing();
         return missing.isPresent()
                 ? new Availability.Unavailable(missing.get(), jars.remedy())
-                : new Availability.Available(jdk() + " runs them");
+                : new Availability.Available(Texts.of("{0} runs them", jdk()));
     }
 
     @Override
@@ -101,13 +102,13 @@ public final class ProcessBackend implements Backend {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
             throw new ClusterException(NOT_ON_WINDOWS + KAFKA_ON_WINDOWS);
         }
-        progress.phase("preparing " + spec.describe());
+        progress.phase(Texts.of("preparing {0}", spec.describe()));
         ClusterGround ground = workshop(run).prepare(spec, run, commands, clientPorts);
         ProcessCluster cluster = new ProcessCluster(ground, capabilities(spec), OpenClusters::remove);
         OpenClusters.add(cluster);
         try {
             if (spec.initially() == Initially.RUNNING) {
-                progress.phase("starting " + spec.describe());
+                progress.phase(Texts.of("starting {0}", spec.describe()));
                 spec.nodes().stream()
                         .map(NodeSpec::id)
                         .filter(spec::runsAtFirst)
@@ -123,7 +124,8 @@ public final class ProcessBackend implements Backend {
     @Override
     public StandaloneBroker launchBroker(Run run, Map<String, String> settings) {
         if (!canRun(Software.KAFKA)) {
-            throw new ClusterException(NOT_ON_WINDOWS + "Run Quorumbook in WSL 2, or use an existing Kafka cluster.");
+            throw new ClusterException(
+                    Texts.of("{0}Run Quorumbook in WSL 2, or use an existing Kafka cluster.", NOT_ON_WINDOWS));
         }
         StandaloneBroker broker = workshop(run).prepareBroker(run, settings);
         try {
@@ -201,14 +203,15 @@ public final class ProcessBackend implements Backend {
     @Override
     public List<Finding> examine() {
         List<Finding> findings = new ArrayList<>();
-        findings.add(new Finding(Level.GOOD, "JDK", jdk() + " in " + System.getProperty("java.home"), ""));
+        findings.add(
+                new Finding(Level.GOOD, "JDK", Texts.of("{0} in {1}", jdk(), System.getProperty("java.home")), ""));
         ServerJars jars = ServerJars.ofThisInstallation();
         for (Software software : Software.values()) {
             int count = jars.list(software).size();
             String subject = software.lineup() + " " + Versions.built().of(software);
             findings.add(
                     count > 0
-                            ? new Finding(Level.GOOD, subject, count + " jars", "")
+                            ? new Finding(Level.GOOD, subject, Texts.of("{0} jars", count), "")
                             : new Finding(Level.BAD, subject, "no jars", jars.remedy()));
         }
         findings.add(new Finding(Level.GOOD, "Ctrl-C", Detachment.here().words(), ""));

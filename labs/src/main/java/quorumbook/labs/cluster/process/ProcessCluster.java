@@ -32,6 +32,7 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.cluster.Truncation;
 import quorumbook.labs.cluster.VerbRules;
 import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.text.Texts;
 
 /** A cluster of child processes: each verb looks whether it makes sense, acts, and brings back what it saw. */
 final class ProcessCluster implements Cluster {
@@ -189,7 +190,7 @@ final class ProcessCluster implements Cluster {
         mustBeIsolable(one, Capability.DELAY_ZOOKEEPER_LINK);
         mustBeIsolable(other, Capability.DELAY_ZOOKEEPER_LINK);
         return verb(
-                "late for " + other,
+                Texts.of("late for {0}", other),
                 one,
                 rules::mustRun,
                 node -> ground.isolations().delay(one, other, by));
@@ -210,8 +211,9 @@ final class ProcessCluster implements Cluster {
 
     private static PortTaken overtaken(Node node, ClusterException e) {
         return new PortTaken(
-                "Another program took a port of " + node.id() + " before it could. /reset tries other ports. "
-                        + e.getMessage(),
+                Texts.of(
+                        "Another program took a port of {0} before it could. /reset tries other ports. {1}",
+                        node.id(), e.getMessage()),
                 e);
     }
 
@@ -220,7 +222,7 @@ final class ProcessCluster implements Cluster {
         try {
             return node(id).serverLog(lines);
         } catch (IOException e) {
-            throw new ClusterException("Cannot read the server log of " + id + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot read the server log of {0} ({1}).", id, e.getMessage()), e);
         }
     }
 
@@ -229,7 +231,7 @@ final class ProcessCluster implements Cluster {
         try {
             return node(id).dataFile(path);
         } catch (IOException e) {
-            throw new ClusterException("Cannot read " + path + " of " + id + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot read {0} of {1} ({2}).", path, id, e.getMessage()), e);
         }
     }
 
@@ -243,7 +245,7 @@ final class ProcessCluster implements Cluster {
         try {
             return ground.configuration(node(id));
         } catch (IOException e) {
-            throw new ClusterException("Cannot read the configuration of " + id + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(Texts.of("Cannot read the configuration of {0} ({1}).", id, e.getMessage()), e);
         }
     }
 
@@ -256,7 +258,7 @@ final class ProcessCluster implements Cluster {
     public Proof configure(NodeId id, String text) {
         return verb("configured", id, any -> {}, node -> {
             Path file = Files.writeString(ground.configurationFile(node), text);
-            return List.of(file.getFileName() + " was written");
+            return List.of(Texts.of("{0} was written", file.getFileName()));
         });
     }
 
@@ -290,10 +292,11 @@ final class ProcessCluster implements Cluster {
             return new Proof(id, past, Instant.now(), act.on(node(id)));
         } catch (IOException e) {
             throw new ClusterException(
-                    id + " was not " + past + ": " + e.getMessage() + ". Is the disk full, or the folder gone?", e);
+                    Texts.of("{0} was not {1}: {2}. Is the disk full, or the folder gone?", id, past, e.getMessage()),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("Interrupted before it was seen that " + id + " was " + past + ".", e);
+            throw new ClusterException(Texts.of("Interrupted before it was seen that {0} was {1}.", id, past), e);
         }
     }
 
@@ -311,9 +314,10 @@ final class ProcessCluster implements Cluster {
     private void mustBeIsolable(NodeId id, Capability capability) {
         node(id);
         if (id.kind() != NodeId.Kind.ZK) {
-            throw new ClusterException(
-                    "The process runtime cannot cut " + id + " off from its peers: Kafka's nodes tell "
-                            + "everybody the same address. Try --runtime containers, or /pause " + id + ".");
+            throw new ClusterException(Texts.of(
+                    "The process runtime cannot cut {0} off from its peers: Kafka's nodes tell everybody the"
+                            + " same address. Try --runtime containers, or /pause {1}.",
+                    id, id));
         }
         if (spec().isReconfigurable()) {
             throw new ClusterException(
@@ -321,7 +325,7 @@ final class ProcessCluster implements Cluster {
         }
         if (!capabilities.contains(capability)) {
             String why = spec() instanceof HandInstalled ? "its links are those that you wrote" : "it has no peers";
-            throw new ClusterException("The process runtime cannot cut off " + id + ": " + why + ".");
+            throw new ClusterException(Texts.of("The process runtime cannot cut off {0}: {1}.", id, why));
         }
     }
 }

@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.NodeSpec.Duty;
 import quorumbook.labs.cluster.ready.Awaited.Hopeless;
 import quorumbook.labs.cluster.ready.Awaited.Ready;
 import quorumbook.labs.cluster.ready.Awaited.Waiting;
+import quorumbook.labs.text.Texts;
 
 /** A quorum has formed around one leader, every running server serves, and a client's sync comes back. */
 final class ZooKeeperReadiness {
@@ -31,22 +32,24 @@ final class ZooKeeperReadiness {
         if (voters(running) < quorum) {
             return new Hopeless(
                     running.get(0).id(),
-                    "cannot serve: a quorum is " + quorum + " of " + voters + " voters, and " + voters(running)
-                            + " run");
+                    Texts.of(
+                            "cannot serve: a quorum is {0} of {1} voters, and {2} run",
+                            quorum, voters, voters(running)));
         }
         List<String> modes = new ArrayList<>();
         for (NodeSpec server : running) {
             try {
                 String answer = FourLetterWord.ask(cluster.client(server.id()), "srvr", PATIENCE);
                 if (FourLetterWord.mode(answer).isEmpty()) {
-                    return new Waiting("electing", server.id(), "to serve; it says: " + answer.strip());
+                    return new Waiting(
+                            Texts.of("electing"), server.id(), Texts.of("to serve; it says: {0}", answer.strip()));
                 }
                 modes.add(FourLetterWord.mode(answer).get());
             } catch (IOException e) {
                 return new Waiting(
-                        "starting " + server.id(),
+                        Texts.of("starting {0}", server.id()),
                         server.id(),
-                        "to answer at " + cluster.client(server.id()) + " (" + e.getMessage() + ")");
+                        Texts.of("to answer at {0} ({1})", cluster.client(server.id()), e.getMessage()));
             }
         }
         long leaders = modes.stream()
@@ -54,7 +57,10 @@ final class ZooKeeperReadiness {
                 .count();
         return leaders == 1
                 ? new Ready()
-                : new Waiting("electing", running.get(0).id(), "and its peers to have one leader; they say " + modes);
+                : new Waiting(
+                        Texts.of("electing"),
+                        running.get(0).id(),
+                        Texts.of("and its peers to have one leader; they say {0}", String.valueOf(modes)));
     }
 
     /** That each server says so is not enough: one is to bring a client's request to the leader and back. */
@@ -71,7 +77,7 @@ final class ZooKeeperReadiness {
     }
 
     private static Waiting unserved(NodeSpec server, String instead) {
-        return new Waiting("checking", server.id(), "to serve a client's sync; " + instead);
+        return new Waiting("checking", server.id(), Texts.of("to serve a client's sync; {0}", instead));
     }
 
     private long voters(List<NodeSpec> nodes) {

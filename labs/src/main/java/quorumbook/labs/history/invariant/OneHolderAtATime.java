@@ -88,7 +88,7 @@ public record OneHolderAtATime(String resource, int least) implements Invariant 
             Optional<String> other = holders.keySet().stream().findFirst();
             if (overtaken.containsKey(client)) {
                 return Optional.of(broken(
-                        Texts.of("{0} {1} it after another had acquired it", client, what),
+                        Texts.of("{0} {1} it after another had acquired it", client, Texts.of(what)),
                         List.of(overtaken.get(client), index)));
             }
             boolean foreign = what.equals("used") && !holders.containsKey(client) && other.isPresent();

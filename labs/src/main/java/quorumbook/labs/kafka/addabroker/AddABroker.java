@@ -164,12 +164,15 @@ public final class AddABroker extends Exercise {
                 check(added, "kafka4 runs, and the other brokers were left running", AddABroker::added),
                 check(kept, "the topic is the same, with 8 partitions of 2 replicas", AddABroker::kept)
                         .after(added),
-                check(replicas, "each broker has 3 to 5 replicas", e -> balanced(e, "replicas", Placement::replicas, 4))
+                check(
+                                replicas,
+                                "each broker has 3 to 5 replicas",
+                                e -> balanced(e, Message.of("replicas"), Placement::replicas, 4))
                         .after(kept),
                 check(
                                 "leaders-are-balanced",
                                 "each broker leads 1 to 3 partitions",
-                                e -> balanced(e, "leaders", Placement::leaders, 2))
+                                e -> balanced(e, Message.of("leaders"), Placement::leaders, 2))
                         .after(replicas),
                 check("throttle-was-removed", "no replication throttle is left", AddABroker::unthrottled)
                         .after(replicas));

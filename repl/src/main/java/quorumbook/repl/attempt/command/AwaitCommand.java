@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
@@ -14,6 +13,7 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Settling;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -90,8 +90,8 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
 
     private static String roles(Observation seen) {
         return running(seen).stream()
-                .map(server -> server.node() + " " + Sights.word(server.role()))
-                .collect(Collectors.joining(", "));
+                .map(server -> Texts.of("{0} {1}", server.node(), Sights.word(server.role())))
+                .collect(Texts.joining(", "));
     }
 
     private static List<ServerSight> running(Observation seen) {

@@ -6,6 +6,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Observation;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -33,7 +34,7 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
         Cluster cluster = attempt.cluster();
         Span shape = Span.faint(Message.of(
                 "{0}, as {1}. /kill, /pause, /isolate, /logs take a server's name.",
-                cluster.spec().describe(), cluster.runtime()));
+                cluster.spec().describe(), Texts.of(cluster.runtime())));
         return Reply.done(page(attempt, observation.get())
                 .then(Page.writing().gap().line(shape).done()));
     }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.page.Page;
@@ -73,7 +74,7 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
                 log.isEmpty()
                         ? Page.of(Span.faint(Message.of("{0} has not written anything yet.", name)))
                         : Page.writing()
-                                .verbatim(Tone.PLAIN, String.join("\n", log))
+                                .verbatim(Tone.PLAIN, Texts.join("\n", log))
                                 .done());
     }
 }

@@ -1,11 +1,14 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.look.Columns;
 
 /** The figures that an exercise measured at a check. */
 public final class Measurements {
@@ -13,12 +16,27 @@ public final class Measurements {
 
     /** To go above the verdict; empty if nothing was measured. */
     public static Page of(Lab lab, Report report) {
-        List<String> lines = lab.measurements(report.history());
+        List<String> lines = lab.measurements(report.history()).stream()
+                .map(Measurements::aligned)
+                .toList();
         return lines.isEmpty()
                 ? Page.empty()
                 : Page.writing()
                         .verbatim(Tone.PLAIN, Texts.join("\n", lines))
                         .gap()
                         .done();
+    }
+
+    /** Translates the cells of a chart's row, and keeps their widths. */
+    private static String aligned(String line) {
+        return Texts.sourceOf(line)
+                .filter(source -> source.isList() && source.template().isEmpty())
+                .map(row -> row.arguments().stream().map(Measurements::cell).collect(Collectors.joining()))
+                .orElse(line);
+    }
+
+    private static String cell(String english) {
+        String text = Translator.current().value(english).stripTrailing();
+        return text + " ".repeat(Math.max(0, Columns.of(english) - Columns.of(text)));
     }
 }

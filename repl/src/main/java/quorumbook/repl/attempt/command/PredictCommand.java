@@ -8,8 +8,6 @@ import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.i18n.AnswerWords;
-import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -28,7 +26,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
             return Reply.failed(questions(session));
         }
         String question = question(session.lab(), words.first());
-        String answer = words.rest();
+        String answer = session.answerInEnglish(question, words.rest());
         if (!session.predict(question, answer)) {
             return Reply.failed(unreadable(session, question, answer));
         }
@@ -37,23 +35,14 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                 Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain(".")));
     }
 
-    /** Rewrites each prediction in the typed text with English words, so that a saved attempt runs in any language. */
+    /** Rewrites each prediction in the typed text with English words, so that a saved attempt also runs where the language is not installed. */
     public static String inEnglish(AttemptSession session, String typed) {
         return LINE.matcher(typed).replaceAll(line -> {
             if (!session.hasExercise() || !Command.in(line.group(1)).equals(Optional.of(Command.PREDICT))) {
                 return "$0";
             }
-            Lab lab = session.lab();
-            String question = question(lab, line.group(2));
-            return "$1 $2 "
-                    + Matcher.quoteReplacement(AnswerWords.inEnglish(
-                            Translator.current(),
-                            line.group(3),
-                            answer -> lab.questions().containsKey(question)
-                                    && lab.isReadable(
-                                            session.given(),
-                                            question,
-                                            session.given().fill(answer))));
+            String question = question(session.lab(), line.group(2));
+            return "$1 $2 " + Matcher.quoteReplacement(session.answerInEnglish(question, line.group(3)));
         });
     }
 

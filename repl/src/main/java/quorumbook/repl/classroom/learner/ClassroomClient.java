@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Endpoints;
 import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.HelpRequest;
@@ -148,7 +149,9 @@ public final class ClassroomClient {
                 String reason = SafeText.line(new String(response.body(), UTF_8), Limits.MESSAGE_LENGTH);
                 throw new RefusedException(
                         response.statusCode(),
-                        reason.isBlank() ? "The class answered with status " + response.statusCode() + "." : reason);
+                        reason.isBlank()
+                                ? Texts.of("The class answered with status {0}.", response.statusCode())
+                                : Texts.of(reason));
             }
             return response.body();
         } catch (ExecutionException e) {

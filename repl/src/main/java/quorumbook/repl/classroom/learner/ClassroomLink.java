@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
@@ -63,11 +64,13 @@ public final class ClassroomLink implements AutoCloseable {
 
     /** A sentence on the class that the learner is in. */
     public String status() {
-        return active().map(connection -> "You are in the class at " + connection.address() + " as "
-                        + connection.membership().name() + ". "
-                        + connection
+        return active().map(connection -> Texts.of(
+                        "You are in the class at {0} as {1}. {2}",
+                        connection.address(),
+                        connection.membership().name(),
+                        connection
                                 .problem()
-                                .orElse(connection.isConnected() ? "It is connected." : "It is connecting."))
+                                .orElse(connection.isConnected() ? "It is connected." : "It is connecting.")))
                 .orElse("You are not in a class.");
     }
 
@@ -130,23 +133,30 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     private static Outcome left(Connection connection) {
-        Outcome left = Outcome.done("You have left the class at " + connection.address()
-                + ". Nothing more is shared with it; your teacher keeps what was sent.");
+        Outcome left = Outcome.done(Texts.of(
+                "You have left the class at {0}. Nothing more is shared with it; your teacher keeps what was sent.",
+                connection.address()));
         Map<String, String> outbox = connection.membership().outbox();
         return outbox.isEmpty()
                 ? left
-                : left.withWarning("Not handed in: " + String.join(", ", new TreeSet<>(outbox.keySet()))
-                        + ". Join that class again to send it, or write it to a folder with /submit.");
+                : left.withWarning(Texts.of(
+                        "Not handed in: {0}. Join that class again to send it, or write it to a folder with /submit.",
+                        String.join(", ", new TreeSet<>(outbox.keySet()))));
     }
 
     public Outcome raiseHand(HelpRequest request) throws InterruptedException {
         int lines = request.lines().size();
-        String shared =
-                lines == 0 ? "" : " Your teacher can read your last " + (lines == 1 ? "line." : lines + " lines.");
+        String shared = lines == 0
+                ? ""
+                : Texts.of(
+                        lines == 1
+                                ? " Your teacher can read your last line."
+                                : " Your teacher can read your last {0} lines.",
+                        lines);
         Connection connection = required();
         return await(
                 connection,
-                connection.raiseHand(request, "Your hand is raised." + shared + " /ask --cancel lowers it."),
+                connection.raiseHand(request, Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", shared)),
                 "Your hand is raised as soon as it answers.");
     }
 
@@ -208,12 +218,13 @@ public final class ClassroomLink implements AutoCloseable {
         if (outcome.isDone()) {
             return outcome.join();
         }
-        String problem = connection.problem().orElse("The class at " + connection.address() + " has not answered yet.");
+        String problem =
+                connection.problem().orElse(Texts.of("The class at {0} has not answered yet.", connection.address()));
         if (!screen.isAttended()) {
-            return Outcome.refused(problem + " The request is not confirmed.");
+            return Outcome.refused(Texts.of("{0} The request is not confirmed.", problem));
         }
         // Shown from here, so that it cannot appear below the outcome that it announces.
-        screen.show(Page.of(Span.warning(problem), Span.plain(" " + meanwhile)));
+        screen.show(Page.of(Span.warning(problem), Span.plain(Texts.of(" {0}", meanwhile))));
         showWhenDone(outcome);
         return new Outcome(true, Page.empty());
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Inbox;
@@ -155,8 +156,11 @@ final class Connection {
             sendOutbox(client, stored, refusals);
             Outcome summary = stored.isEmpty()
                     ? new Outcome(true, Page.empty())
-                    : Outcome.done("Handed in: " + String.join(", ", stored) + ". Your teacher's computer has stored "
-                            + (stored.size() == 1 ? "it." : "them."));
+                    : Outcome.done(Texts.of(
+                            stored.size() == 1
+                                    ? "Handed in: {0}. Your teacher's computer has stored it."
+                                    : "Handed in: {0}. Your teacher's computer has stored them.",
+                            String.join(", ", stored)));
             return refusals.stream().reduce(summary, Outcome::and);
         });
     }
@@ -168,7 +172,7 @@ final class Connection {
                 client.handIn(each.getKey(), each.getValue());
                 stored.add(each.getKey());
             } catch (RefusedException e) {
-                refusals.add(Outcome.refused(each.getKey() + " is not handed in. " + reasonIfFinal(e)));
+                refusals.add(Outcome.refused(Texts.of("{0} is not handed in. {1}", each.getKey(), reasonIfFinal(e))));
             }
             update(current -> current.withoutQueued(each.getKey(), each.getValue()));
         }
@@ -221,8 +225,9 @@ final class Connection {
             }
         } catch (RuntimeException e) {
             stopped = true;
-            report(Outcome.refused("The connection to your class has failed on our side: " + e
-                    + ". Please report it. /join connects again."));
+            report(Outcome.refused(Texts.of(
+                    "The connection to your class has failed on our side: {0}. Please report it. /join connects again.",
+                    e)));
         } finally {
             connected = false;
             ended.complete(new Outcome(true, Page.empty()));
@@ -241,15 +246,16 @@ final class Connection {
                 disconnected(e.reason());
             } catch (IOException e) {
                 if (!PinnedTrust.isMismatch(e)) {
-                    disconnected("The class at " + address() + " does not answer.");
+                    disconnected(Texts.of("The class at {0} does not answer.", address()));
                 } else if (membership.state() == State.JOINED) {
                     // On another network, another machine may have that address for a while.
-                    disconnected(
-                            "The server at " + address() + " is not the class that you joined, and is sent nothing.");
+                    disconnected(Texts.of(
+                            "The server at {0} is not the class that you joined, and is sent nothing.", address()));
                 } else {
-                    giveUp("The server at " + address()
-                            + " does not have the certificate of this invitation, so nothing"
-                            + " was sent to it. Ask your teacher for the current invitation.");
+                    giveUp(Texts.of(
+                            "The server at {0} does not have the certificate of this invitation, so nothing was sent to"
+                                    + " it. Ask your teacher for the current invitation.",
+                            address()));
                     return;
                 }
             }

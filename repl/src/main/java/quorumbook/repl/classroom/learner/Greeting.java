@@ -2,6 +2,7 @@ package quorumbook.repl.classroom.learner;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
@@ -15,10 +16,11 @@ final class Greeting {
     static Outcome of(Welcome welcome, boolean joining, String typedName, Predicate<String> hasExercise) {
         String name = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
         if (!joining) {
-            String sentence = "Connected to your class as " + name + ". /join shows what is shared; /leave stops it.";
+            String sentence =
+                    Texts.of("Connected to your class as {0}. /join shows what is shared; /leave stops it.", name);
             return new Outcome(true, Page.of(Span.faint(sentence)));
         }
-        Outcome greeting = Outcome.done("You have joined the class as " + name + ".");
+        Outcome greeting = Outcome.done(Texts.of("You have joined the class as {0}.", name));
         if (name.startsWith(typedName + " (")) {
             greeting = greeting.withWarning(
                     "That name was taken, so yours has a number. If you have joined from another computer, ask your teacher to merge your two rows.");
@@ -27,8 +29,9 @@ final class Greeting {
                 welcome.exercises().stream().filter(hasExercise.negate()).findFirst();
         return missing.isEmpty()
                 ? greeting
-                : greeting.withWarning("The class has exercises that this workbook lacks, such as "
-                        + SafeText.line(missing.get(), Limits.NAME_LENGTH)
-                        + ". Ask your teacher which --course to use.");
+                : greeting.withWarning(Texts.of(
+                        "The class has exercises that this workbook lacks, such as {0}. Ask your teacher which"
+                                + " --course to use.",
+                        SafeText.line(missing.get(), Limits.NAME_LENGTH)));
     }
 }

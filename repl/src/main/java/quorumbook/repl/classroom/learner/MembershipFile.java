@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -78,8 +79,10 @@ final class MembershipFile {
 
     private void warn(IOException e) {
         if (!failing) {
-            screen.happened(Page.of(Span.warning("Your place in a class is not saved (" + e.getMessage() + "). You can"
-                    + " take part until you exit. For later starts, free some disk space or delete that file.")));
+            screen.happened(Page.of(Span.warning(Texts.of(
+                    "Your place in a class is not saved ({0}). You can take part until you exit. For later"
+                            + " starts, free some disk space or delete that file.",
+                    e.getMessage()))));
         }
         failing = true;
     }

@@ -6,7 +6,8 @@ import java.util.Optional;
 import quorumbook.labs.history.Sentence;
 
 /** One learner's released grades. Sentences travel with their templates, so that a workbook can translate them. */
-public record Feedback(List<GradedAssignment> assignments) {
+public record Feedback(List<GradedAssignment> assignments) implements Json.Translatable {
+    public static final Sentence NOTHING_HANDED_IN = Sentence.of("Nothing was handed in.");
 
     public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {}
 

@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.net.tls.Pin;
 
@@ -33,7 +34,7 @@ public record Invitation(String host, int port, Pin pin, String joinCode) {
     public Invitation {
         host = host.toLowerCase(Locale.ROOT);
         if (!isHost(host) || port < 1 || port > MAX_PORT) {
-            throw new IllegalArgumentException("'" + host + ":" + port + "' is not a valid host and port.");
+            throw new IllegalArgumentException(Texts.of("'{0}:{1}' is not a valid host and port.", host, port));
         }
     }
 
@@ -63,8 +64,10 @@ public record Invitation(String host, int port, Pin pin, String joinCode) {
         }
         String key = form.group(3).replaceAll("\\p{Pd}", "").replace('o', '0').replaceAll("[il]", "1");
         if (key.length() != LENGTH) {
-            throw new IllegalArgumentException("The invitation has " + key.length() + " letters and digits after the"
-                    + " slash, and needs " + LENGTH + ". Compare it with your teacher's.");
+            throw new IllegalArgumentException(Texts.of(
+                    "The invitation has {0} letters and digits after the slash, and needs {1}. Compare it with"
+                            + " your teacher's.",
+                    key.length(), LENGTH));
         }
         int port = form.group(2) == null ? DEFAULT_PORT : Integer.parseInt(form.group(2));
         String payload = key.substring(0, PIN_LENGTH + CODE_LENGTH);

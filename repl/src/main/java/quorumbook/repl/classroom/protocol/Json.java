@@ -2,6 +2,8 @@ package quorumbook.repl.classroom.protocol;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import quorumbook.labs.history.StoredTemplates;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.file.StoredFile;
 import tools.jackson.core.JacksonException;
@@ -22,8 +24,19 @@ public final class Json {
 
     private Json() {}
 
+    /** A record whose composed texts keep their templates, so that the reader can translate them. */
+    public interface Translatable {}
+
     public static byte[] encode(Record message) {
-        return MAPPER.writeValueAsBytes(message);
+        return MAPPER.writeValueAsBytes(message instanceof Translatable ? fields(message) : message);
+    }
+
+    private static ObjectNode fields(Record content) {
+        ObjectNode tree = MAPPER.valueToTree(content);
+        if (content instanceof Translatable) {
+            StoredTemplates.addTo(tree);
+        }
+        return tree;
     }
 
     /** @throws IOException if the bytes are not such a message */
@@ -33,7 +46,7 @@ public final class Json {
 
     /** Writes the record with a field {@code version}, atomically and durably, for the owner only. */
     public static void writeFile(Path file, Record content) throws IOException {
-        ObjectNode fields = MAPPER.valueToTree(content);
+        ObjectNode fields = fields(content);
         JsonNode versioned =
                 MAPPER.createObjectNode().put("version", FILE_VERSION).setAll(fields);
         PrivateFiles.write(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(versioned));
@@ -46,11 +59,12 @@ public final class Json {
             JsonNode content = parse(json);
             int version = content.path("version").asInt(0);
             if (version != FILE_VERSION) {
-                throw new IOException("it has version " + version + ", and this Quorumbook reads " + FILE_VERSION);
+                throw new IOException(
+                        Texts.of("it has version {0}, and this Quorumbook reads {1}", version, FILE_VERSION));
             }
             return convert(content, type);
         } catch (IOException e) {
-            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+            throw new IOException(Texts.of("{0} cannot be read: {1}", file, e.getMessage()), e);
         }
     }
 
@@ -68,6 +82,9 @@ public final class Json {
 
     private static <T extends Record> T convert(JsonNode tree, Class<T> type) throws IOException {
         try {
+            if (Translatable.class.isAssignableFrom(type)) {
+                StoredTemplates.restore((ObjectNode) tree);
+            }
             return MAPPER.treeToValue(tree, type);
         } catch (JacksonException e) {
             throw new IOException("a field is missing or invalid", e);

@@ -1,6 +1,7 @@
 package quorumbook.repl.classroom.protocol;
 
 import java.text.Normalizer;
+import quorumbook.labs.text.Texts;
 
 /** Prepares text from another machine for a terminal or a page. Markup stays as it is, since the templates escape it. */
 public final class SafeText {
@@ -15,7 +16,9 @@ public final class SafeText {
         text.codePoints()
                 .limit(length(text) > limit ? limit - 1L : limit)
                 .forEach(point -> line.appendCodePoint(isUnsafe(point) ? ' ' : point));
-        return length(text) > limit ? line + "…" : line.toString().stripTrailing();
+        String safe = length(text) > limit ? line + "…" : line.toString().stripTrailing();
+        // Only the same object keeps its template.
+        return safe.equals(text) ? text : safe;
     }
 
     /**
@@ -48,8 +51,8 @@ public final class SafeText {
 
     private static String limited(String what, String text, int limit) {
         if (length(text) > limit) {
-            throw new IllegalArgumentException(
-                    what + " can have " + limit + " characters, and this one has " + length(text) + ". Shorten it.");
+            throw new IllegalArgumentException(Texts.of(
+                    "{0} can have {1} characters, and this one has {2}. Shorten it.", what, limit, length(text)));
         }
         return text;
     }

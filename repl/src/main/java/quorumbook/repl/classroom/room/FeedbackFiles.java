@@ -20,7 +20,7 @@ public record FeedbackFiles(Path root) {
         }
     }
 
-    record Content(List<Addressed> learners) {}
+    record Content(List<Addressed> learners) implements Json.Translatable {}
 
     public void release(String assignment, List<Addressed> learners) throws IOException {
         Json.writeFile(file(assignment), new Content(learners));

@@ -14,6 +14,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Status;
@@ -101,7 +102,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     @Override
     public void stream(Stream stream, String text) {
-        outlet.stream(stream, text);
+        outlet.stream(stream, Translator.current().value(text));
     }
 
     @Override

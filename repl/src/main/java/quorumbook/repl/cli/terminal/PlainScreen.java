@@ -52,7 +52,8 @@ public final class PlainScreen implements Screen {
     }
 
     @Override
-    public synchronized void stream(Stream stream, String text) {
+    public synchronized void stream(Stream stream, String english) {
+        String text = Translator.current().value(english);
         if (stream == Stream.OUT) {
             outAtLineStart = print(out, outFilter.pass(text), outAtLineStart);
         } else {

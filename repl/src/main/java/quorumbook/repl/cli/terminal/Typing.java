@@ -8,7 +8,7 @@ interface Typing {
     Typing NOBODY = new Typing() {
         @Override
         public void printAbove(String text) {
-            throw new IllegalStateException("nobody types, there is nothing to print above of");
+            throw new IllegalStateException("nobody is typing, so there is no input line to print above");
         }
 
         @Override

@@ -15,9 +15,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Role;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Difficulty;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
@@ -40,12 +42,18 @@ public final class Extractor {
             new Area("attempt", REPL + "attempt/.*"),
             new Area("workbook", REPL + "(PromptLauncher|workbook/|page/|cli/terminal/|file/|i18n/Languages).*"),
             new Area("help", "repl/src/main/resources/.*/help/.*"),
-            new Area("java-and-tools", REPL + "(engine|input)/.*"),
-            new Area("classroom", REPL + "classroom/(learner|protocol)/.*"),
+            new Area(
+                    "java-and-tools",
+                    REPL + "(engine/(?!Preload|LearnerRehearsal)|input/).*|.*/agent/GivenZooKeeper\\.java"),
+            new Area(
+                    "classroom",
+                    REPL + "classroom/(learner/|protocol/|room/Room\\.|server/(AccessControl|LearnerEndpoint)).*"),
+            new Area("ide", REPL + "cli/IdeCli\\.java|repl/src/main/resources/.*/ide/[A-Z]\\w+\\.txt"),
             new Area(
                     "graded-page",
-                    REPL + "grading/(report/(ExercisePart|Standing|Plain)|rubric/(Score|Formula))\\.java|" + JTE
-                            + "report/.*"),
+                    REPL
+                            + "grading/(report/(ExercisePart|Standing|Plain)|rubric/(Score|Formula)|term/(Deadlines|HandIns|Overrides))\\.java|"
+                            + JTE + "report/.*"),
             new Area(
                     "servers",
                     LABS + "(cluster/(?!config)|fault/|observe/|await/|workload/).*|" + REPL + "runtime/.*"));
@@ -108,6 +116,13 @@ public final class Extractor {
                         add(name, texts);
                     }
                 }));
+        // A question that was put together with + is translated as a whole.
+        book.lab(id).stream()
+                .flatMap(lab -> lab.questions().values().stream())
+                .flatMap(question -> Texts.sourceOf(question).stream())
+                .map(Texts.Source::template)
+                .filter(text -> Texts.sourceOf(text).isEmpty())
+                .forEach(text -> add(name, List.of(new SourceText(text, false, "a question"))));
     }
 
     private void addProgram(Path home) throws IOException {
@@ -127,7 +142,12 @@ public final class Extractor {
                         .toList());
         add(
                 "messages/servers",
-                Stream.of(Verb.values(), Condition.values(), Role.values(), Event.CallEnd.values())
+                Stream.of(
+                                Verb.values(),
+                                Condition.values(),
+                                Role.values(),
+                                RuntimeChoice.values(),
+                                Event.CallEnd.values())
                         .flatMap(Stream::of)
                         .map(Extractor::word)
                         .toList());
@@ -146,6 +166,13 @@ public final class Extractor {
             JavaTexts.in(ending(files, ".java")).values().forEach(texts -> add(area.name(), texts));
             for (Path file : ending(files, ".md")) {
                 Paragraphs.ofMarkdown(Files.readString(file), collector(area.name(), ""));
+            }
+            for (Path file : ending(files, ".txt")) {
+                if (file.endsWith("README.txt")) {
+                    Paragraphs.ofMarkdown(Files.readString(file), collector(area.name(), ""));
+                } else {
+                    Paragraphs.ofProjectClass(Files.readString(file), collector(area.name(), "keep each @name@"));
+                }
             }
             for (Path file : ending(files, ".jte")) {
                 add(
@@ -195,9 +222,11 @@ public final class Extractor {
         List<Path> all = new ArrayList<>();
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {
-                files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(java|jte|md)"))
+                files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(java|jte|md|txt)"))
                         // These judge only the histories of an earlier release.
                         .filter(file -> !file.getFileName().toString().matches("Revision\\d.*"))
+                        // Their strings are searched for in the servers' logs.
+                        .filter(file -> !file.endsWith("ElectionLog.java") && !file.endsWith("ServerLogReader.java"))
                         .sorted(Comparator.comparing(Extractor::portable))
                         .forEach(all::add);
             }

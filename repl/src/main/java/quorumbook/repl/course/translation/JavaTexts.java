@@ -3,6 +3,7 @@ package quorumbook.repl.course.translation;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.IdentifierTree;
@@ -13,6 +14,7 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.tree.YieldTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +47,20 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private static final Pattern PHRASE = Pattern.compile("(?:^|[ (])[A-Za-z][a-z']+[,.:;?!)]*(?: |$)");
     private static final Pattern CODE = Pattern.compile(
             "(?s)(zk |kafka-|import |void (?!.* and )|-|//).*(?<![a-z]\\.)|/\\w+( (\\{\\d}|--\\S+|[A-Z\\[]\\S*))*|.*(\\\\[sdwb]|%[sd]|\\);).*");
+    private static final Pattern REGEX = Pattern.compile("\\(\\?[:i=!<]|(?:^| )\\.\\*(?: |$)|\\\\[S(.]|: \\+\\w");
+    private static final Pattern SNIPPET = Pattern.compile(
+            "(?s)(\\(*|.*new )(java|org)\\.\\w+\\..*[)>;]\\s*|(class|record|int|var) \\w+.*[{};]\\s*|(trap|echo) '.*|\\w+\\(\"\\{0}\".*\\)");
+    private static final Pattern LOG_PATTERN = Pattern.compile(" \\{}(?:[ :,]|$)|%(?:msg|level|logger|n\\b)");
     private static final Pattern ANSWER_WORD = Pattern.compile("[a-z]+(-[a-z]+)*");
     private static final int MAX_NOTE = 160;
 
     private final String file;
     private final List<SourceText> texts = new ArrayList<>();
 
-    private JavaTexts(String file) {
+    private final Map<String, String> constants;
+
+    private JavaTexts(String file, Map<String, String> constants) {
+        this.constants = constants;
         this.file = file;
     }
 
@@ -63,14 +73,48 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             JavacTask task = (JavacTask) compiler.getTask(
                     null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
-            for (CompilationUnitTree unit : task.parse()) {
+            Iterable<? extends CompilationUnitTree> units = task.parse();
+            Map<String, String> constants = new HashMap<>();
+            units.forEach(unit -> addConstants(unit, constants));
+            for (CompilationUnitTree unit : units) {
                 Path path = files.asPath(unit.getSourceFile());
-                JavaTexts scanner = new JavaTexts(path.getFileName().toString());
+                JavaTexts scanner = new JavaTexts(path.getFileName().toString(), constants);
                 scanner.scan(unit, null);
                 found.put(path, scanner.texts);
             }
         }
         return found;
+    }
+
+    /** The string fields of the top-level classes, by their qualified names. */
+    private static void addConstants(CompilationUnitTree unit, Map<String, String> constants) {
+        for (Tree declaration : unit.getTypeDecls()) {
+            if (declaration instanceof ClassTree type) {
+                for (Tree member : type.getMembers()) {
+                    if (member instanceof VariableTree field
+                            && field.getInitializer() instanceof LiteralTree literal
+                            && literal.getValue() instanceof String text) {
+                        constants.put(unit.getPackageName() + "." + type.getSimpleName() + "." + field.getName(), text);
+                    }
+                }
+            }
+        }
+    }
+
+    /** A choice of a question may be a constant of the same package. */
+    @Override
+    public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
+        if (callee(call).equals("AnswerType.oneOf")) {
+            for (Tree argument : call.getArguments()) {
+                String owner = argument instanceof IdentifierTree ? file.replace(".java", ".") : "";
+                String text =
+                        constants.get(getCurrentPath().getCompilationUnit().getPackageName() + "." + owner + argument);
+                if (text != null) {
+                    addAnswerWords(text, new TreePath(getCurrentPath(), argument));
+                }
+            }
+        }
+        return super.visitMethodInvocation(call, unused);
     }
 
     @Override
@@ -107,6 +151,9 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         Tree user = value.getParentPath().getLeaf();
         if (user instanceof BinaryTree
                 || user instanceof MemberSelectTree
+                || REGEX.matcher(text).find()
+                || SNIPPET.matcher(text).matches()
+                || LOG_PATTERN.matcher(text).find()
                 || TAKES_NO_TEXT.matcher(callee(user)).matches()) {
             return false;
         }

@@ -13,6 +13,7 @@ import quorumbook.agent.FrameOutput;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 
 /** A running JVM with our agent in it. One command at a time; everything else from any thread. */
 public final class ChildJvm implements AutoCloseable {
@@ -234,7 +235,7 @@ public final class ChildJvm implements AutoCloseable {
                 throw new JvmEnded(ending());
             }
         } catch (TimeoutException e) {
-            hearing.lastWords().add("no greeting within " + bounds.longestStart() + " s");
+            hearing.lastWords().add(Texts.of("no greeting within {0} s", bounds.longestStart()));
             cell.kill();
             throw new JvmEnded(ending());
         }

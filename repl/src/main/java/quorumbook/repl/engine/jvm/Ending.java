@@ -3,6 +3,7 @@ package quorumbook.repl.engine.jvm;
 import java.util.Optional;
 import quorumbook.agent.Agent;
 import quorumbook.labs.cell.Limit;
+import quorumbook.labs.text.Texts;
 
 /**
  * How a JVM ended.
@@ -35,13 +36,13 @@ public record Ending(
     /** What happened, as the end of a sentence that begins with the JVM's name. */
     public String inWords() {
         if (limit.isPresent()) {
-            return limit.get().words() + " and was ended (" + limit.get() + ")";
+            return Texts.of("{0} and was ended ({1})", limit.get().words(), limit.get());
         }
         if (!started) {
-            return "did not start (exit status " + status + "): " + lastWords.strip();
+            return Texts.of("did not start (exit status {0}): {1}", status, lastWords.strip());
         }
         if (orderly) {
-            return "ended by System.exit(" + status + ")";
+            return Texts.of("ended by System.exit({0})", status);
         }
         if (outOfMemory()) {
             return "ran out of memory";
@@ -52,6 +53,6 @@ public record Ending(
         if (status == ABORTED) {
             return "crashed (SIGABRT)";
         }
-        return "ended with exit status " + status + (lastWords.isBlank() ? "" : ": " + lastWords.strip());
+        return Texts.of("ended with exit status {0}{1}", status, lastWords.isBlank() ? "" : ": " + lastWords.strip());
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
+import quorumbook.labs.text.Texts;
 
 /** Starts JVMs as processes, whose code is trusted as the user is, and remembers if one did not start. */
 public final class ProcessGround implements Ground {
@@ -14,7 +15,7 @@ public final class ProcessGround implements Ground {
         try {
             return ProcessCell.start(launch.command());
         } catch (IOException e) {
-            failed("did not start: " + e.getMessage());
+            failed(Texts.of("did not start: {0}", e.getMessage()));
             throw e;
         }
     }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellCommand;
@@ -66,7 +67,7 @@ final class BackgroundJob {
             pipes.run(
                     line, () -> tools.run(new ShellCommand(command(), Optional.of(List.of()))), tools::outputIsEnough);
         } catch (IllegalArgumentException | UncheckedIOException | InterruptedException e) {
-            pipes.err(e.getMessage() + "\n");
+            pipes.err(Texts.of("{0}\n", e.getMessage()));
         } finally {
             synchronized (this) {
                 tools.close();

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.labs.text.Texts;
 
 /** What a stranger's {@code zk} command may not do, since it runs in this JVM: only what is listed may be done. */
 final class Confinement {
@@ -57,7 +58,8 @@ final class Confinement {
         List<String> known = Arrays.asList(addresses.split(","));
         return known.containsAll(Arrays.asList(asked.split(",")))
                 ? Optional.empty()
-                : Optional.of("A submission that is graded in a sandbox speaks to the servers of its exercise alone, "
-                        + addresses + ".");
+                : Optional.of(Texts.of(
+                        "A submission that is graded in a sandbox speaks to the servers of its exercise alone, {0}.",
+                        addresses));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.FourLetterWords;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 
 /** {@code zk srvr [SERVER…]} and ZooKeeper's other four-letter words. They need no session, so they use up no zxid. */
@@ -45,14 +46,14 @@ final class FourLetterCommand {
                             || each.getValue().toString().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "There is no server '%s'; there are %s.".formatted(name, all.keySet())));
+                            Texts.of("There is no server '{0}'; there are {1}.", name, String.valueOf(all.keySet()))));
             asked.put(server.getKey(), server.getValue());
         }
         Map<NodeId, String> answers = FourLetterWords.ask(words.get(0), asked, TIMEOUT);
         for (NodeId server : asked.keySet()) {
             String answer = answers.get(server);
             if (answer == null) {
-                output.err(server + " does not answer. /cluster shows whether it runs.\n");
+                output.err(Texts.of("{0} does not answer. /cluster shows whether it runs.\n", server));
             } else {
                 // With the server's name on every line, "| grep Mode" still says whose mode it is.
                 String prefix = asked.size() > 1 ? server + ": " : "";

@@ -14,6 +14,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.Pipeline;
 
 /** {@code grep [-c] [-i] [-v] [-w] [-A|-B|-C N] [-E|-F] [-e] PATTERN}, with Java's regular expressions underneath. */
@@ -64,7 +65,7 @@ final class Grep implements LineFilter {
         } catch (ParseException e) {
             throw Pipeline.unsupported("grep has only the options -c -e -i -v -w -A -B -C -E -F here");
         } catch (PatternSyntaxException e) {
-            throw Pipeline.unsupported("grep cannot read its pattern (%s)".formatted(e.getDescription()));
+            throw Pipeline.unsupported(Texts.of("grep cannot read its pattern ({0})", e.getDescription()));
         }
     }
 

@@ -22,6 +22,7 @@ import quorumbook.agent.Op;
 import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.jvm.ChildJvm;
@@ -252,7 +253,7 @@ public final class KafkaTools implements AutoCloseable {
             if (Answer.read(in) == Answer.EXIT) {
                 return in.readInt();
             }
-            output.err(tool.name() + " could not be run: " + Text.read(in) + "\n");
+            output.err(Texts.of("{0} could not be run: {1}\n", tool.name(), Text.read(in)));
             return 1;
         } catch (JvmEnded e) {
             return ended(tool, e.ending());
@@ -292,10 +293,10 @@ public final class KafkaTools implements AutoCloseable {
             return ending.status();
         }
         if (ending.killed()) {
-            output.err(tool.name() + " was ended.\n");
+            output.err(Texts.of("{0} was ended.\n", tool.name()));
             return INTERRUPTED;
         }
-        output.err("The JVM of " + tool.name() + " " + ending.inWords() + ". The next tool gets a new one.\n");
+        output.err(Texts.of("The JVM of {0} {1}. The next tool gets a new one.\n", tool.name(), ending.inWords()));
         return 1;
     }
 
@@ -317,11 +318,12 @@ public final class KafkaTools implements AutoCloseable {
 
     private int unknown(String name) {
         List<String> nearest = Nearest.of(name, names());
-        output.err(name + " is not one of Kafka's tools here. "
-                + (nearest.isEmpty()
-                        ? "There are " + String.join(", ", names())
-                        : "Did you mean " + String.join(", ", nearest) + "?")
-                + "\n");
+        output.err(Texts.of(
+                "{0} is not one of Kafka's tools here. {1}\n",
+                name,
+                nearest.isEmpty()
+                        ? Texts.of("There are {0}", String.join(", ", names()))
+                        : Texts.of("Did you mean {0}?", String.join(", ", nearest))));
         return NOT_FOUND;
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.Pipeline;
 
 /** A program after a {@code |}: it takes a tool's output line by line, as the output arrives. */
@@ -48,7 +49,7 @@ interface LineFilter {
     }
 
     private static IllegalArgumentException unsupported(List<String> words) {
-        return Pipeline.unsupported("There is no filter '%s' here".formatted(String.join(" ", words)));
+        return Pipeline.unsupported(Texts.of("There is no filter '{0}' here", String.join(" ", words)));
     }
 
     /** {@code head -n N}. */

@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.input.Pipeline;
 
@@ -40,7 +41,7 @@ public final class Pipes implements Output {
                         return files.read(name).lines().toList();
                     } catch (IOException e) {
                         throw new IllegalArgumentException(
-                                "Cannot read %s (%s), so nothing was run.".formatted(name, why(e)), e);
+                                Texts.of("Cannot read {0} ({1}), so nothing was run.", name, why(e)), e);
                     }
                 }));
     }
@@ -61,9 +62,9 @@ public final class Pipes implements Output {
                 : files.write(pipeline.outputFile().get())) {
             return run(new Flow(filters, text -> write(file, text), whenSatisfied), tool);
         } catch (IOException e) {
-            throw new IllegalArgumentException("Cannot write %s (%s).".formatted(name, why(e)), e);
+            throw new IllegalArgumentException(Texts.of("Cannot write {0} ({1}).", name, why(e)), e);
         } catch (UncheckedIOException e) {
-            throw new IllegalArgumentException("Cannot write %s (%s).".formatted(name, e.getMessage()), e);
+            throw new IllegalArgumentException(Texts.of("Cannot write {0} ({1}).", name, e.getMessage()), e);
         }
     }
 

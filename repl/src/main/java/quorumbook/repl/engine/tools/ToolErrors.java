@@ -60,7 +60,8 @@ final class ToolErrors {
         if (unknown.matches()) {
             // What follows is a trace, or a hundred lines of help that push this one off the screen.
             over = true;
-            return unknown.group(1) + " is not a recognized option. " + meant("--" + unknown.group(1)) + "\n";
+            return Message.of(
+                    "{0} is not a recognized option. {1}\n", unknown.group(1), meant("--" + unknown.group(1)));
         }
         if (!showsOptions && OPTION_TABLE.matcher(line).matches()) {
             over = true;
@@ -80,7 +81,7 @@ final class ToolErrors {
 
     private String say(String sentence) {
         said = sentence;
-        return sentence + "\n";
+        return Message.of("{0}\n", sentence);
     }
 
     private String meant(String option) {
@@ -89,6 +90,8 @@ final class ToolErrors {
             return successor.get();
         }
         List<String> nearest = Nearest.of(option, KafkaOptions.of(tool));
-        return nearest.isEmpty() ? tool + " --help lists them." : "Did you mean " + nearest.get(0) + "?";
+        return nearest.isEmpty()
+                ? Message.of("{0} --help lists them.", tool)
+                : Message.of("Did you mean {0}?", nearest.get(0));
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import quorumbook.agent.Reported;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.jvm.Ending;
 import quorumbook.repl.engine.jvm.Launch;
@@ -24,7 +25,7 @@ final class ToolsJvm implements Listener {
             made.started = Optional.of(ChildJvm.start(launch, made));
             return made;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start the JVM of Kafka's tools: " + e.getMessage(), e);
+            throw new UncheckedIOException(Texts.of("cannot start the JVM of Kafka's tools: {0}", e.getMessage()), e);
         }
     }
 

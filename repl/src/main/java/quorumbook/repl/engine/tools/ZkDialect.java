@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
 
 /** Brings a {@code zk} command from an older tutorial up to date, and points out the words that zkCli drops silently. */
 final class ZkDialect {
@@ -19,13 +20,13 @@ final class ZkDialect {
         if (words.size() > 1 && List.of("connect", "-server").contains(words.get(0))) {
             words.set(1, LabAddresses.inConnectString(typed.get(1), ensemble));
             if (!words.get(1).equals(typed.get(1))) {
-                tell.accept("In this lab, %s stands for %s.".formatted(typed.get(1), words.get(1)));
+                tell.accept(Texts.of("In this lab, {0} stands for {1}.", typed.get(1), words.get(1)));
             }
         }
         int command = words.size() > 2 && words.get(0).equals("-server") ? 2 : 0;
         List<String> renamed = RENAMED.get(words.get(command));
         if (renamed != null) {
-            tell.accept("%s is called %s now.".formatted(words.remove(command), String.join(" ", renamed)));
+            tell.accept(Texts.of("{0} is called {1} now.", words.remove(command), String.join(" ", renamed)));
             words.addAll(command, renamed);
         }
         return words;
@@ -46,12 +47,14 @@ final class ZkDialect {
         }
         boolean isSet = words.get(0).equals("set");
         if (isSet && operands.size() == 3 && operands.get(2).matches("-?\\d+")) {
-            return Optional.of("set ignores the %s at the end. A version needs -v: zk set -v %s %s %s"
-                    .formatted(operands.get(2), operands.get(2), operands.get(0), operands.get(1)));
+            return Optional.of(Texts.of(
+                    "set ignores the {0} at the end. A version needs -v: zk set -v {1} {2} {3}",
+                    operands.get(2), operands.get(2), operands.get(0), operands.get(1)));
         }
         return !isSet && operands.size() == 3 && operands.get(2).matches(".*:.*:.*")
                 ? Optional.empty()
-                : Optional.of("A value with spaces needs quotes: \"%s\""
-                        .formatted(String.join(" ", operands.subList(1, operands.size()))));
+                : Optional.of(Texts.of(
+                        "A value with spaces needs quotes: \"{0}\"",
+                        String.join(" ", operands.subList(1, operands.size()))));
     }
 }

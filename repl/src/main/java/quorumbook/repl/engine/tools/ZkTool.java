@@ -18,6 +18,7 @@ import org.apache.zookeeper.cli.CliCommand;
 import org.apache.zookeeper.cli.CliException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
 
@@ -151,7 +152,7 @@ public final class ZkTool implements AutoCloseable {
         if (isFourLetterWord) {
             return FourLetterCommand.run(typed, addresses, output) ? 0 : FAILED;
         }
-        return run(line, ZkDialect.translate(typed, addresses, sentence -> output.err(sentence + "\n")));
+        return run(line, ZkDialect.translate(typed, addresses, sentence -> output.err(Texts.of("{0}\n", sentence))));
     }
 
     private int run(String line, List<String> words) throws InterruptedException {
@@ -199,8 +200,11 @@ public final class ZkTool implements AutoCloseable {
                         .orElse("");
                 int status = end();
                 if (status == 0) {
-                    output.out("Session " + id + (id.isEmpty() ? "" : " ")
-                            + "closed. The next zk command opens another.\n");
+                    output.out(Texts.of(
+                            id.isEmpty()
+                                    ? "Session closed. The next zk command opens another.\n"
+                                    : "Session {0} closed. The next zk command opens another.\n",
+                            id));
                 }
                 yield status;
             }
@@ -244,7 +248,7 @@ public final class ZkTool implements AutoCloseable {
             session = Optional.of(opened);
             return opened.awaitConnected(LONGEST_WAIT) ? 0 : unanswered(opened);
         } catch (IOException | IllegalArgumentException e) {
-            return failed("Cannot connect: " + e.getMessage());
+            return failed(Texts.of("Cannot connect: {0}", e.getMessage()));
         }
     }
 
@@ -264,7 +268,7 @@ public final class ZkTool implements AutoCloseable {
             boolean served = open.awaitConnected(LONGEST_WAIT) && open.awaitServed(LONGEST_WAIT);
             return served ? execute(command.get(), words, open) : unanswered(open);
         } catch (IOException | IllegalArgumentException e) {
-            return failed("Cannot connect to " + addresses + ": " + e.getMessage());
+            return failed(Texts.of("Cannot connect to {0}: {1}", addresses, e.getMessage()));
         }
     }
 
@@ -277,7 +281,7 @@ public final class ZkTool implements AutoCloseable {
         try (ZkSession once = ZkSession.open(server, event -> {})) {
             return once.awaitConnected(LONGEST_WAIT) ? execute(command.get(), words, once) : unanswered(once);
         } catch (IOException | IllegalArgumentException e) {
-            return failed("Cannot connect to " + server + ": " + e.getMessage());
+            return failed(Texts.of("Cannot connect to {0}: {1}", server, e.getMessage()));
         }
     }
 
@@ -311,7 +315,7 @@ public final class ZkTool implements AutoCloseable {
             // Numbers and the like that a command took as they came; zkCli itself ends on them.
             return failed(e.getMessage() + "\n" + command.getUsageStr().strip());
         } finally {
-            ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(sentence + "\n"));
+            ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(Texts.of("{0}\n", sentence)));
         }
         return complaints.anyMade() ? FAILED : 0;
     }
@@ -329,10 +333,14 @@ public final class ZkTool implements AutoCloseable {
 
     private int unanswered(ZkSession tried) {
         boolean isOfTheLab = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
-        output.err("No server of " + tried.addresses() + " has taken the session within " + LONGEST_WAIT.toSeconds()
-                + (isOfTheLab
-                        ? " s. A majority of the servers must run; /cluster shows which do.\n"
-                        : " s. That is not a server of this lab; zk connect returns to the lab.\n"));
+        output.err(Texts.of(
+                isOfTheLab
+                        ? "No server of {0} has taken the session within {1} s. A majority of the servers must run;"
+                                + " /cluster shows which do.\n"
+                        : "No server of {0} has taken the session within {1} s. That is not a server of this lab; zk"
+                                + " connect returns to the lab.\n",
+                tried.addresses(),
+                LONGEST_WAIT.toSeconds()));
         return unansweredBy(tried);
     }
 
@@ -346,13 +354,14 @@ public final class ZkTool implements AutoCloseable {
             return failed("zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
         }
         List<String> nearest = Nearest.of(name, commands());
-        String meant =
-                nearest.isEmpty() ? "\"zk help\" lists them." : "Did you mean " + String.join(", ", nearest) + "?";
-        return failed("Command not found: " + name + ". " + meant);
+        String meant = nearest.isEmpty()
+                ? "\"zk help\" lists them."
+                : Texts.of("Did you mean {0}?", String.join(", ", nearest));
+        return failed(Texts.of("Command not found: {0}. {1}", name, meant));
     }
 
     private int failed(String sentence) {
-        output.err(sentence + "\n");
+        output.err(Texts.of("{0}\n", sentence));
         return FAILED;
     }
 

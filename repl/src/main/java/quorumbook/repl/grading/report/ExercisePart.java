@@ -75,7 +75,7 @@ public final class ExercisePart {
 
     /** What the workers printed and threw, in order. */
     public String workerOutput() {
-        return String.join("\n", stored.history().map(OutputText::of).orElse(List.of()));
+        return Texts.join("\n", stored.history().map(OutputText::of).orElse(List.of()));
     }
 
     public String about() {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.CheckResult;
@@ -106,8 +107,9 @@ final class Formula {
 
     private String why(BigDecimal most) {
         String id = failedSafety().map(CheckResult::id).orElse("");
-        return "at most " + most.toPlainString() + " of " + max.toPlainString() + " points, since '" + id
-                + "' failed, which is about safety";
+        return Texts.of(
+                "at most {0} of {1} points, since '{2}' failed, which is about safety",
+                most.toPlainString(), max.toPlainString(), id);
     }
 
     private BigDecimal open(List<CheckPoints> checks, BigDecimal rest, BigDecimal most) {

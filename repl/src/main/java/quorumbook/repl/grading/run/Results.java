@@ -136,7 +136,7 @@ public final class Results {
      */
     public static Map<CheckResult, CheckResult> translatable(Book book, LessonId exercise, History history) {
         Optional<Lab> lab = book.lab(exercise);
-        if (book.translator().isEnglish() || lab.isEmpty()) {
+        if (lab.isEmpty()) {
             return Map.of();
         }
         Lesson english = book.lesson(exercise).filledWith(history.given().values());

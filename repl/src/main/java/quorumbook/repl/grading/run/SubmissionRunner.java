@@ -107,7 +107,8 @@ public final class SubmissionRunner implements Runner {
         Laps laps = new Laps();
         AtomicReference<Runnable> onFlood = new AtomicReference<>(() -> {});
         BoundedScreen screen = new BoundedScreen(limits.kept(), limits.output(), () -> clock.execute(onFlood.get()));
-        SessionHost host = new SessionHost(() -> clusters, interpreters.apply(station, screen), screen);
+        SessionHost host =
+                new SessionHost(() -> clusters, interpreters.apply(station, screen), screen, book.answerWords());
         Optional<Attempt> attempt = Optional.empty();
         Checked checked;
         try {

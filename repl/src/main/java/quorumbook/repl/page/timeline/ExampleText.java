@@ -106,7 +106,7 @@ public record ExampleText(List<Line> lines) {
             case REQUEST ->
                 "%3d  ".formatted(step.number()) + worker + column(step.text(), requestWidth) + brief(step.reply());
             case PROGRAM -> indent + worker + brief(step.text());
-            case SCENARIO -> indent + "... " + brief(step.text());
+            case SCENARIO -> Message.of("{0}... {1}", indent, brief(step.text()));
             case DISTURBANCE -> "  !  ... " + brief(step.text());
             case GAP -> indent + brief(step.text());
         };

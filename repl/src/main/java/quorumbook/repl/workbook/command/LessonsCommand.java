@@ -33,8 +33,9 @@ final class LessonsCommand implements CommandHandler<Workbook> {
                 .filter(track -> words.isEmpty() || track.name().equalsIgnoreCase(words.first()))
                 .toList();
         if (tracks.isEmpty()) {
-            return Reply.refused("There is no track '%s'. The tracks are %s."
-                    .formatted(words.first(), String.join(", ", trackNames(workbook))));
+            return Reply.refused(Message.of(
+                    "There is no track '{0}'. The tracks are {1}.",
+                    words.first(), String.join(", ", trackNames(workbook))));
         }
         // One table for all chapters, so that their columns line up.
         List<List<Span>> rows = new ArrayList<>();

@@ -44,7 +44,7 @@ final class PlayCommand implements CommandHandler<Workbook> {
         Page.Writing page = Page.writing()
                 .line(
                         Span.strong("Playground: "),
-                        Span.plain(Texts.of("{0}, as {1}.", cluster.spec().describe(), cluster.runtime())));
+                        Span.plain(Texts.of("{0}, as {1}.", cluster.spec().describe(), Texts.of(cluster.runtime()))));
         if (cluster.spec() instanceof SideBySide) {
             page.line(Span.faint("Kafka runs in KRaft mode and does not use these ZooKeeper servers."));
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -82,7 +83,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             if (evaluation.hadNoEffect()) {
                 workbook.screen()
                         .show(Page.writing()
-                                .verbatim(Tone.BAD, String.join("\n", evaluation.shown()))
+                                .verbatim(Tone.BAD, Texts.join("\n", evaluation.shown()))
                                 .done());
             }
             return !evaluation.hadNoEffect();
@@ -110,7 +111,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 return text.isBlank() ? latest : text;
             } catch (NotTextException e) {
                 if (!unreadable) {
-                    workbook.screen().busy(e.about(file.toString()) + " Ctrl-C ends");
+                    workbook.screen().busy(Message.of("{0} Ctrl-C ends", e.about(file.toString())));
                 }
                 unreadable = true;
                 return latest;
