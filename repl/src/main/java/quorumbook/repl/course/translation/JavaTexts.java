@@ -49,7 +49,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
             "(?s)(zk |kafka-|import |void (?!.* and )|-|//).*(?<![a-z]\\.)|/\\w+( (\\{\\d}|--\\S+|[A-Z\\[]\\S*))*|.*(\\\\[sdwb]|%[sd]|\\);).*");
     private static final Pattern REGEX = Pattern.compile("\\(\\?[:i=!<]|(?:^| )\\.\\*(?: |$)|\\\\[S(.]|: \\+\\w");
     private static final Pattern SNIPPET = Pattern.compile(
-            "(?s)(\\(*|.*new )(java|org)\\.\\w+\\..*[)>;]\\s*|(class|record|int|var) \\w+.*[{};]\\s*|(trap|echo) '.*|\\w+\\(\"\\{0}\".*\\)");
+            "(?s)(\\(*|.*new )(java|org)\\.\\w+\\..*[)>;]\\s*|(class|record|int|var) \\w+.*[{};]\\s*|(trap|echo) '.*|\\{ .*|\\w+\\(\"\\{0}\".*\\)");
     private static final Pattern LOG_PATTERN = Pattern.compile(" \\{}(?:[ :,]|$)|%(?:msg|level|logger|n\\b)");
     private static final Pattern ANSWER_WORD = Pattern.compile("[a-z]+(-[a-z]+)*");
     private static final int MAX_NOTE = 160;
@@ -114,7 +114,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 }
             }
         }
-        return super.visitMethodInvocation(call, unused);
+        return super.visitMethodInvocation(call, null);
     }
 
     @Override
