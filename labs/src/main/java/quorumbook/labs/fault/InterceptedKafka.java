@@ -2,27 +2,19 @@ package quorumbook.labs.fault;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.EndTxnRequest;
-import org.apache.kafka.common.requests.OffsetCommitRequest;
-import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import quorumbook.labs.fault.Interceptor.Reply;
 
-/** Shows the requests of a Kafka connection that change something to an {@link Interceptor}: writes, commits, ends of transactions. */
+/** Shows the requests of a Kafka connection that change something to an {@link Interceptor}: those that {@link KafkaDecoder} describes. */
 final class InterceptedKafka implements Conversation {
     private static final int LENGTH = 4;
     private static final int SHORTEST_REQUEST = 12;
-    private static final int MAX_SHOWN_PARTITIONS = 12;
 
     private final Conversation relay;
     private final Interception interception;
@@ -42,10 +34,14 @@ final class InterceptedKafka implements Conversation {
             return relay.request(frame);
         }
         RequestHeader header = RequestHeader.parse(buffer.position(LENGTH));
-        ClientRequest request = describe(
+        Optional<ClientRequest> described = KafkaDecoder.describe(
                 AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer))
                         .request,
                 kinds);
+        if (described.isEmpty()) {
+            return relay.request(frame);
+        }
+        ClientRequest request = described.get();
         if (request.is(RequestKind.OFFSET_COMMIT)) {
             // A consumer may commit the same offsets after every poll. How often depends on the machine's speed.
             if (lastCommit.equals(Optional.of(request))) {
@@ -62,38 +58,6 @@ final class InterceptedKafka implements Conversation {
     public Optional<byte[]> reply(byte[] frame) throws IOException {
         Optional<byte[]> relayed = relay.reply(frame);
         return interception.replyPasses(ByteBuffer.wrap(frame).getInt(LENGTH), frame) ? relayed : Optional.empty();
-    }
-
-    private static ClientRequest describe(AbstractRequest request, Set<RequestKind> kinds) {
-        if (request instanceof ProduceRequest produce) {
-            return new ClientRequest(
-                    "produce",
-                    "",
-                    "records=%d acks=%s".formatted(records(produce), produce.acks() < 0 ? "all" : produce.acks()),
-                    false,
-                    kinds);
-        }
-        if (request instanceof OffsetCommitRequest commit) {
-            String offsets = commit.data().topics().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> "p%d=%d".formatted(partition.partitionIndex(), partition.committedOffset()))
-                    .sorted()
-                    .limit(MAX_SHOWN_PARTITIONS)
-                    .collect(Collectors.joining(" "));
-            return new ClientRequest("commit", "", offsets, false, kinds);
-        }
-        boolean commits = ((EndTxnRequest) request).data().committed();
-        return new ClientRequest(commits ? "commitTransaction" : "abortTransaction", "", "", false, kinds);
-    }
-
-    /** From the batch headers, so that nothing is decompressed. */
-    private static int records(ProduceRequest produce) {
-        return produce.data().topicData().stream()
-                .flatMap(topic -> topic.partitionData().stream())
-                .flatMap(partition -> StreamSupport.stream(
-                        ((MemoryRecords) partition.records()).batches().spliterator(), false))
-                .mapToInt(batch -> Objects.requireNonNullElse(batch.countOrNull(), 1))
-                .sum();
     }
 
     private Reply describe(RequestHeader header, byte[] frame) {

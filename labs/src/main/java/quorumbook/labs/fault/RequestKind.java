@@ -23,7 +23,10 @@ public enum RequestKind {
     /** Kafka's, by their api keys (org.apache.kafka.common.protocol.ApiKeys). */
     PRODUCE(0),
     OFFSET_COMMIT(8),
-    END_TRANSACTION(26);
+    END_TRANSACTION(26),
+    TRANSACTION_OFFSET_COMMIT(28),
+    /** A share consumer sends its acknowledgements with a fetch, or alone. */
+    SHARE_ACKNOWLEDGE(78, 79);
 
     private final Set<Integer> codes;
 

@@ -13,7 +13,7 @@ public record Call(String method, String java) {
     /** Only starts the JVM and opens its clients. */
     public static final Call NOTHING = new Call("start-up", "{}");
 
-    /** A call of the learner's method. Arguments may be strings, numbers, booleans, and maps of those. */
+    /** A call of the learner's method. Arguments may be strings, numbers, booleans, maps of those, and other calls. */
     public static Call of(String method, Object... arguments) {
         return new Call(method, method + literals(Stream.of(arguments)));
     }
@@ -27,7 +27,10 @@ public record Call(String method, String java) {
         return values.map(Call::literal).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private static String literal(Object value) {
+    static String literal(Object value) {
+        if (value instanceof Call nested) {
+            return nested.java();
+        }
         if (value instanceof Map<?, ?> map) {
             return "java.util.Map.of"
                     + literals(map.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())));

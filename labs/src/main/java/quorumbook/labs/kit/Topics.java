@@ -2,6 +2,7 @@ package quorumbook.labs.kit;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -19,19 +20,28 @@ import quorumbook.labs.probe.TopicProbe;
 
 /** Creates and fills topics as the lab, for exercises about clients. */
 public final class Topics {
-    /** A member that uses the {@code consumer} protocol learns of a rebalance at its next heartbeat: by default within 5 s. */
+    /** A member of a share group, or with the {@code consumer} protocol, learns of a rebalance at its next heartbeat: by default within 5 s. */
     public static final KRaft ONE_BROKER = KRaft.combined(1)
             .with(ServerSettings.DEFAULT
                     .with("group.consumer.min.heartbeat.interval.ms", 500)
-                    .with("group.consumer.heartbeat.interval.ms", 500));
+                    .with("group.consumer.heartbeat.interval.ms", 500)
+                    .with("group.share.min.heartbeat.interval.ms", 500)
+                    .with("group.share.heartbeat.interval.ms", 500)
+                    .with("group.share.assignment.interval.ms", 0));
 
     private Topics() {}
 
     /** Creates a topic with one replica, and returns when the broker serves its partitions. */
     public static void create(Bench bench, String topic, int partitions)
             throws ExecutionException, InterruptedException {
+        create(bench, topic, partitions, Map.of());
+    }
+
+    /** The same with topic settings. */
+    public static void create(Bench bench, String topic, int partitions, Map<String, String> settings)
+            throws ExecutionException, InterruptedException {
         bench.admin()
-                .createTopics(List.of(new NewTopic(topic, partitions, (short) 1)))
+                .createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(settings)))
                 .all()
                 .get();
         TopicProbe.ends(bench.admin(), TopicProbe.current(bench, topic));
@@ -40,9 +50,26 @@ public final class Topics {
     /** Creates a topic for this trial alone, named after the given value {@code topic}, and returns its name. */
     public static String fresh(Trial trial, String purpose, int partitions)
             throws ExecutionException, InterruptedException {
+        return fresh(trial, purpose, partitions, Map.of());
+    }
+
+    /** The same with topic settings. */
+    public static String fresh(Trial trial, String purpose, int partitions, Map<String, String> settings)
+            throws ExecutionException, InterruptedException {
         String topic = trial.unique(trial.given("topic") + "-" + purpose);
-        create(trial.bench(), topic, partitions);
+        create(trial.bench(), topic, partitions, settings);
         return topic;
+    }
+
+    /** A producer of the lab's with these further settings, which the caller closes. */
+    public static KafkaProducer<String, String> producer(Bench bench, Map<String, ?> more) {
+        Map<String, Object> settings = new HashMap<>(Map.of(
+                "bootstrap.servers", bench.cluster().bootstrapServers(),
+                "request.timeout.ms", 10_000,
+                "delivery.timeout.ms", 30_000,
+                "max.block.ms", 20_000));
+        settings.putAll(more);
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
     /** Writes the values to the partitions in turn. Each partition gets one batch, which a consumer fetches as a whole. */
@@ -54,13 +81,7 @@ public final class Topics {
     /** The same with other keys than the values themselves. */
     public static void append(Bench bench, String topic, int partitions, List<String> values, UnaryOperator<String> key)
             throws ExecutionException, InterruptedException {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers", bench.cluster().bootstrapServers(),
-                "linger.ms", 10_000,
-                "request.timeout.ms", 10_000,
-                "delivery.timeout.ms", 30_000,
-                "max.block.ms", 20_000);
-        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        var producer = producer(bench, Map.of("linger.ms", 10_000));
         try {
             List<Future<RecordMetadata>> sends = new ArrayList<>();
             for (String value : values) {

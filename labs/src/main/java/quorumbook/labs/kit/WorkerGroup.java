@@ -13,6 +13,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Patience;
@@ -31,6 +34,9 @@ public final class WorkerGroup {
 
     private static final Note<String> STATE = Note.text("group ");
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Many cases wait at once, and their questions must not keep the broker busy. */
+    static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Trial trial;
     private final String id;
@@ -133,6 +139,34 @@ public final class WorkerGroup {
                                 : values.stream().filter(processed::contains).toList()));
     }
 
+    /** Waits until {@link #committed} returns these offsets, or until {@code excused} holds. */
+    public void awaitCommitted(String topic, List<Long> offsets, Duration timeout, BooleanSupplier excused)
+            throws InterruptedException {
+        await(
+                "the committed offset of each partition",
+                Message.of("{0}", offsets),
+                timeout,
+                () -> Message.of(
+                        "{0}",
+                        Eventually.holds(POLL_INTERVAL, excused::getAsBoolean)
+                                ? offsets
+                                : committed(topic, offsets.size())));
+    }
+
+    /** The committed offset of each partition, or 0 if it has none. Offsets in an open transaction do not count. */
+    public List<Long> committed(String topic, int partitions) throws ExecutionException, InterruptedException {
+        var offsets = trial.bench()
+                .admin()
+                .listConsumerGroupOffsets(id)
+                .partitionsToOffsetAndMetadata()
+                .get();
+        return IntStream.range(0, partitions)
+                .mapToObj(partition -> Optional.ofNullable(offsets.get(new TopicPartition(topic, partition)))
+                        .map(OffsetAndMetadata::offset)
+                        .orElse(0L))
+                .toList();
+    }
+
     /**
      * Waits until {@code actual} returns the expected text. After a timeout, or if a member throws, the trial ends and its phase
      * fails.
@@ -201,6 +235,12 @@ public final class WorkerGroup {
     public void crash(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
         members.remove(worker);
         worker.kill();
+        remove(isOfThatWorker);
+    }
+
+    /** Like {@link #crash}, but the program lives on. It may throw from now on, without ending the trial. */
+    public void evict(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
+        members.remove(worker);
         remove(isOfThatWorker);
     }
 

@@ -1,7 +1,9 @@
 package quorumbook.labs.probe;
 
+import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
+import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
+
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,15 +15,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
@@ -111,10 +116,16 @@ public final class TopicProbe {
 
     /** How many in-sync replicas the topic asks for, by a setting of its own or of the brokers'. */
     public static String minimum(Admin admin, String topic) throws ExecutionException, InterruptedException {
+        return setting(admin, topic, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
+    }
+
+    /** The value that applies to the topic: its own, or the brokers' default. */
+    public static String setting(Admin admin, String topic, String name)
+            throws ExecutionException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Config config = Objects.requireNonNull(
                 admin.describeConfigs(List.of(resource)).all().get().get(resource));
-        return config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).value();
+        return config.get(name).value();
     }
 
     /** The offset of the first entry that each partition still has. */
@@ -126,15 +137,16 @@ public final class TopicProbe {
     /** The offset after the last entry of each partition. */
     public static Map<TopicPartition, Long> ends(Admin admin, Event.TopicSeen topic)
             throws ExecutionException, InterruptedException {
-        return offsets(admin, topic, OffsetSpec.latest());
+        return offsets(admin, topic, OffsetSpec.latest(), READ_UNCOMMITTED);
     }
 
-    private static Map<TopicPartition, Long> offsets(Admin admin, Event.TopicSeen topic, OffsetSpec which)
+    private static Map<TopicPartition, Long> offsets(
+            Admin admin, Event.TopicSeen topic, OffsetSpec which, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> question = new HashMap<>();
         topic.partitions()
                 .forEach(partition -> question.put(new TopicPartition(topic.topic(), partition.number()), which));
-        return admin.listOffsets(question).all().get().entrySet().stream()
+        return admin.listOffsets(question, new ListOffsetsOptions(isolation)).all().get().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
     }
@@ -142,8 +154,37 @@ public final class TopicProbe {
     /** @throws ClusterException if there is too much to read, or the brokers do not hand it out in time */
     public static Event.LogSeen log(Admin admin, String bootstrapServers, Event.TopicSeen topic, Clock clock)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> begins = offsets(admin, topic, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = ends(admin, topic);
+        List<Event.LogEntry> entries = entries(records(admin, bootstrapServers, topic, READ_UNCOMMITTED));
+        return new Event.LogSeen(clock.instant(), topic.topic(), entries);
+    }
+
+    /** What a {@code read_committed} consumer gets from the topic now. */
+    public static List<TopicRecord> committed(Bench bench, String topic)
+            throws ExecutionException, InterruptedException {
+        return records(
+                bench.admin(),
+                bench.cluster().bootstrapServers(),
+                topic(bench.admin(), topic, bench.clock()),
+                READ_COMMITTED);
+    }
+
+    /** Whether the last stable offset of a partition is below its high watermark. */
+    public static boolean hasOpenTransaction(Bench bench, String topic)
+            throws ExecutionException, InterruptedException {
+        Event.TopicSeen seen = topic(bench.admin(), topic, bench.clock());
+        return !offsets(bench.admin(), seen, OffsetSpec.latest(), READ_COMMITTED)
+                .equals(ends(bench.admin(), seen));
+    }
+
+    private static List<Event.LogEntry> entries(List<TopicRecord> records) {
+        return records.stream().map(TopicRecord::entry).toList();
+    }
+
+    private static List<TopicRecord> records(
+            Admin admin, String bootstrapServers, Event.TopicSeen topic, IsolationLevel isolation)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> begins = offsets(admin, topic, OffsetSpec.earliest(), isolation);
+        Map<TopicPartition, Long> ends = offsets(admin, topic, OffsetSpec.latest(), isolation);
         Map<TopicPartition, Long> filled = new HashMap<>(begins);
         filled.entrySet().removeIf(begin -> end(ends, begin.getKey()) <= begin.getValue());
         long count = filled.entrySet().stream()
@@ -152,8 +193,7 @@ public final class TopicProbe {
         if (count > MOST_ENTRIES) {
             throw tooMuch(topic.topic(), Texts.of("{0} entries, and we read {1} at most", count, MOST_ENTRIES));
         }
-        List<Event.LogEntry> entries = filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends);
-        return new Event.LogSeen(clock.instant(), topic.topic(), entries);
+        return filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends, isolation);
     }
 
     private static ClusterException tooMuch(String topic, String what) {
@@ -171,17 +211,20 @@ public final class TopicProbe {
             throws InterruptedException {
         Map<TopicPartition, Long> filled = new HashMap<>(begins);
         filled.entrySet().removeIf(begin -> ends.getOrDefault(begin.getKey(), 0L) <= begin.getValue());
-        return filled.isEmpty() ? List.of() : read(bootstrapServers, filled, ends);
+        return filled.isEmpty() ? List.of() : entries(read(bootstrapServers, filled, ends, READ_UNCOMMITTED));
     }
 
-    private static List<Event.LogEntry> read(
-            String bootstrapServers, Map<TopicPartition, Long> begins, Map<TopicPartition, Long> ends)
+    private static List<TopicRecord> read(
+            String bootstrapServers,
+            Map<TopicPartition, Long> begins,
+            Map<TopicPartition, Long> ends,
+            IsolationLevel isolation)
             throws InterruptedException {
-        List<Event.LogEntry> entries = new ArrayList<>();
+        List<TopicRecord> entries = new ArrayList<>();
         // What was compressed may be a thousand times as long as its topic.
         Room room = new Room();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        KafkaConsumer<ByteBuffer, ByteBuffer> consumer = consumer(bootstrapServers);
+        KafkaConsumer<ByteBuffer, ByteBuffer> consumer = consumer(bootstrapServers, isolation);
         try {
             consumer.assign(begins.keySet());
             begins.forEach(consumer::seek);
@@ -192,10 +235,10 @@ public final class TopicProbe {
                             PATIENCE.toSeconds()));
                 }
                 for (ConsumerRecord<ByteBuffer, ByteBuffer> found : consumer.poll(Duration.ofMillis(200))) {
-                    if (!room.holds(found.serializedKeySize() + found.serializedValueSize())) {
+                    if (!room.holds(size(found))) {
                         throw tooLong(begins);
                     }
-                    entries.add(entry(found));
+                    entries.add(TopicRecord.of(found));
                 }
             }
         } catch (OutOfMemoryError e) {
@@ -207,7 +250,7 @@ public final class TopicProbe {
             // Without a group there is nothing to leave, and nothing to wait for.
             consumer.close(CloseOptions.timeout(Duration.ZERO));
         }
-        entries.sort(Comparator.comparingInt(Event.LogEntry::partition).thenComparingLong(Event.LogEntry::offset));
+        entries.sort(Comparator.comparingInt(TopicRecord::partition).thenComparingLong(TopicRecord::offset));
         return entries;
     }
 
@@ -216,13 +259,15 @@ public final class TopicProbe {
         return tooMuch(topic, Texts.of("more than {0} MB in its entries, and we read no more", Room.MEGABYTES));
     }
 
-    private static KafkaConsumer<ByteBuffer, ByteBuffer> consumer(String bootstrapServers) {
+    private static KafkaConsumer<ByteBuffer, ByteBuffer> consumer(String bootstrapServers, IsolationLevel isolation) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 bootstrapServers,
                 // Each may be far longer than it was on its way.
                 "max.poll.records",
                 1,
+                "isolation.level",
+                isolation.toString(),
                 "client.id",
                 "quorumbook-look",
                 "enable.auto.commit",
@@ -240,16 +285,12 @@ public final class TopicProbe {
         return new KafkaConsumer<>(settings, new ByteBufferDeserializer(), new ByteBufferDeserializer());
     }
 
-    private static Event.LogEntry entry(ConsumerRecord<ByteBuffer, ByteBuffer> found) {
-        Optional<String> key = Optional.ofNullable(found.key()).map(TopicProbe::text);
-        return new Event.LogEntry(
-                found.partition(),
-                found.offset(),
-                key,
-                Optional.ofNullable(found.value()).map(TopicProbe::text).orElse(""));
-    }
-
-    private static String text(ByteBuffer bytes) {
-        return StandardCharsets.UTF_8.decode(bytes).toString();
+    private static int size(ConsumerRecord<?, ?> found) {
+        return found.serializedKeySize()
+                + found.serializedValueSize()
+                + Stream.of(found.headers().toArray())
+                        .mapToInt(
+                                header -> header.key().length() + (header.value() == null ? 0 : header.value().length))
+                        .sum();
     }
 }

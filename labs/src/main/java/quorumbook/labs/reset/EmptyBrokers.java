@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -59,6 +60,7 @@ final class EmptyBrokers {
         }
         Levels levels = Levels.of(admin, brokers);
         var quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
+        dropGroupSettings(admin);
         dropTopics(admin, topics);
         dropQuotas(admin, quotas.get());
         // A broker tells of a change before it acts on it. Once it tells of ours, it has acted on all of the learner's.
@@ -211,14 +213,29 @@ final class EmptyBrokers {
      * A restarted broker that replays a topic's creation and deletion together keeps its settings (Kafka 4.3.1,
      * ConfigurationsDelta), and applies them to the next topic of that name. It does replay their explicit removal.
      */
-    private static void dropTopicSettings(Admin admin, Set<String> topics) throws InterruptedException {
+    private static void dropTopicSettings(Admin admin, Set<String> topics)
+            throws ExecutionException, InterruptedException {
         List<ConfigResource> resources = topics.stream()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList();
+        dropSettings(admin, resources, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+    }
+
+    /** They outlive their group, and can exist without one. */
+    private static void dropGroupSettings(Admin admin) throws ExecutionException, InterruptedException {
+        Collection<ConfigResource> groups = admin.listConfigResources(
+                        Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions())
+                .all()
+                .get();
+        dropSettings(admin, groups, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
+    }
+
+    private static void dropSettings(Admin admin, Collection<ConfigResource> resources, ConfigEntry.ConfigSource source)
+            throws ExecutionException, InterruptedException {
         for (var described : admin.describeConfigs(resources).values().entrySet()) {
             try {
                 List<AlterConfigOp> removals = described.getValue().get().entries().stream()
-                        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                        .filter(entry -> entry.source() == source)
                         .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.DELETE))
                         .toList();
                 if (!removals.isEmpty()) {
@@ -227,7 +244,10 @@ final class EmptyBrokers {
                             .get();
                 }
             } catch (ExecutionException e) {
-                // The topic is gone already, or its deletion below fails for the same reason.
+                // A topic is gone already, or its deletion fails for the same reason.
+                if (described.getKey().type() != ConfigResource.Type.TOPIC) {
+                    throw e;
+                }
             }
         }
     }

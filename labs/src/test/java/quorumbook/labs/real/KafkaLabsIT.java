@@ -225,6 +225,20 @@ class KafkaLabsIT {
     }
 
     @Test
+    void theSettingsOfAGroupAreRemoved() throws Exception {
+        Attempt attempt = begin();
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "queue");
+        set(group, "share.auto.offset.reset", "earliest");
+
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+
+        assertThat(admin.describeConfigs(List.of(group)).all().get().values())
+                .flatExtracting(Config::entries)
+                .isNotEmpty()
+                .noneMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
+    }
+
+    @Test
     void brokersWithAnotherFeatureAreNotClean() throws Exception {
         Attempt attempt = begin();
         setFeature("transaction.version", 1, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);

@@ -1,0 +1,102 @@
+package quorumbook.labs.fault;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.EndTxnRequest;
+import org.apache.kafka.common.requests.OffsetCommitRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ShareAcknowledgeRequest;
+import org.apache.kafka.common.requests.ShareFetchRequest;
+import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
+
+/** Describes writes, commits, ends of transactions and acknowledgements, by their names in the client's API. */
+final class KafkaDecoder {
+    private static final int MAX_SHOWN = 12;
+
+    private KafkaDecoder() {}
+
+    /** Empty for a request that changes nothing, such as a share fetch without acknowledgements. */
+    static Optional<ClientRequest> describe(AbstractRequest request, Set<RequestKind> kinds) {
+        if (request instanceof ProduceRequest produce) {
+            return of(
+                    "produce",
+                    "records=%d acks=%s".formatted(records(produce), produce.acks() < 0 ? "all" : produce.acks()),
+                    kinds);
+        }
+        if (request instanceof OffsetCommitRequest commit) {
+            Stream<String> offsets = commit.data().topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .map(partition -> offset(partition.partitionIndex(), partition.committedOffset()));
+            return of("commit", listed(offsets.sorted()), kinds);
+        }
+        if (request instanceof TxnOffsetCommitRequest commit) {
+            Stream<String> offsets = commit.data().topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .map(partition -> offset(partition.partitionIndex(), partition.committedOffset()));
+            return of("sendOffsetsToTransaction", listed(offsets.sorted()), kinds);
+        }
+        if (request instanceof EndTxnRequest end) {
+            return of(end.data().committed() ? "commitTransaction" : "abortTransaction", "", kinds);
+        }
+        String acknowledged = listed(acknowledgements(request));
+        return acknowledged.isEmpty() ? Optional.empty() : of("acknowledge", acknowledged, kinds);
+    }
+
+    private static Optional<ClientRequest> of(String operation, String details, Set<RequestKind> kinds) {
+        return Optional.of(new ClientRequest(operation, "", details, false, kinds));
+    }
+
+    private static String offset(int partition, long offset) {
+        return "p" + partition + "=" + offset;
+    }
+
+    private static String listed(Stream<String> items) {
+        return items.limit(MAX_SHOWN).collect(Collectors.joining(" "));
+    }
+
+    private static Stream<String> acknowledgements(AbstractRequest request) {
+        if (request instanceof ShareFetchRequest fetch) {
+            return fetch.data().topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .flatMap(partition -> partition.acknowledgementBatches().stream())
+                    .flatMap(batch -> range(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+        }
+        return ((ShareAcknowledgeRequest) request)
+                .data().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .flatMap(partition -> partition.acknowledgementBatches().stream())
+                        .flatMap(batch -> range(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+    }
+
+    /** A range has one type for all of its offsets, or one for each. */
+    private static Stream<String> range(long first, long last, List<Byte> types) {
+        return types.size() == 1 && first < last
+                ? Stream.of(first + "-" + last + "=" + typeName(types.get(0)))
+                : IntStream.range(0, types.size())
+                        .mapToObj(index -> (first + index) + "=" + typeName(types.get(index)));
+    }
+
+    /** Type 0 stands for an offset without a record. */
+    private static String typeName(byte type) {
+        return type == 0 ? "gap" : AcknowledgeType.forId(type).toString();
+    }
+
+    /** From the batch headers, so that nothing is decompressed. */
+    private static int records(ProduceRequest produce) {
+        return produce.data().topicData().stream()
+                .flatMap(topic -> topic.partitionData().stream())
+                .flatMap(partition -> StreamSupport.stream(
+                        ((MemoryRecords) partition.records()).batches().spliterator(), false))
+                .mapToInt(batch -> Objects.requireNonNullElse(batch.countOrNull(), 1))
+                .sum();
+    }
+}

@@ -1,0 +1,50 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Map;
+
+/** A handler that the lab passes to the learner's consumer, so that the lab decides which records fail. It reports each call. */
+public final class RecordHandler {
+    public static final String PERMANENT_ERROR = "permanent error";
+    public static final String TRANSIENT_ERROR = "transient error";
+
+    /** A method reference, so that it fits any functional interface that takes a string. */
+    private static final String SOURCE = """
+            new Object() {
+                final java.util.List<String> invalid = {0};
+                final java.util.Map<String, Integer> failures = {1};
+                final java.util.Map<String, Integer> attempts = new java.util.concurrent.ConcurrentHashMap<>();
+                void handle(String value) {
+                    int attempt = attempts.merge(value, 1, Integer::sum);
+                    if (attempt <= failures.getOrDefault(value, 0)) {
+                        report("{3}", value + " #" + attempt);
+                        throw new java.io.UncheckedIOException(new java.io.IOException("the database is down"));
+                    }
+                    if (invalid.contains(value)) {
+                        report("{2}", value + " #" + attempt);
+                        throw new IllegalArgumentException(value + " is invalid");
+                    }
+                    report("{4}", value);
+                }
+            }::handle""";
+
+    private RecordHandler() {}
+
+    /**
+     * An argument for {@link Call#of}.
+     *
+     * @param invalid the values for which it throws {@code IllegalArgumentException}, after any transient failures
+     * @param failures for how many attempts at a value, in each worker, it throws {@code UncheckedIOException}
+     */
+    public static Call failing(List<String> invalid, Map<String, Integer> failures) {
+        return new Call(
+                "handler",
+                Message.of(
+                        SOURCE,
+                        Call.of("java.util.List.of", invalid.toArray()).java(),
+                        Call.literal(failures),
+                        PERMANENT_ERROR,
+                        TRANSIENT_ERROR,
+                        WorkerGroup.PROCESSED));
+    }
+}

@@ -1,0 +1,44 @@
+package quorumbook.labs.probe;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import quorumbook.labs.history.Event;
+
+/**
+ * A record of a topic, decoded as UTF-8.
+ *
+ * @param value empty for a tombstone
+ * @param headers the last value of each name
+ */
+public record TopicRecord(
+        int partition, long offset, Optional<String> key, Optional<String> value, Map<String, String> headers) {
+    public TopicRecord {
+        headers = Map.copyOf(headers);
+    }
+
+    static TopicRecord of(ConsumerRecord<ByteBuffer, ByteBuffer> found) {
+        Map<String, String> headers = new HashMap<>();
+        for (Header header : found.headers()) {
+            headers.put(header.key(), header.value() == null ? "" : new String(header.value(), StandardCharsets.UTF_8));
+        }
+        return new TopicRecord(
+                found.partition(),
+                found.offset(),
+                Optional.ofNullable(found.key()).map(TopicRecord::text),
+                Optional.ofNullable(found.value()).map(TopicRecord::text),
+                headers);
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes).toString();
+    }
+
+    Event.LogEntry entry() {
+        return new Event.LogEntry(partition, offset, key, value.orElse(""));
+    }
+}
