@@ -95,6 +95,9 @@ tracks:
         lessons:
           - {name: consumer-groups, difficulty: medium, minutes: 30}
           - {name: offset-commits, difficulty: medium, minutes: 30}
+      - title: Topic and broker settings
+        lessons:
+          - {name: retention, difficulty: medium, minutes: 20}
       - title: Scale
         lessons:
           - {name: add-a-broker, difficulty: medium, minutes: 20}

@@ -19,6 +19,7 @@ import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.offsetcommits.OffsetCommits;
+import quorumbook.labs.kafka.retention.Retention;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
 import quorumbook.labs.kafka.uncleanelection.UncleanElection;
@@ -90,6 +91,7 @@ public final class Catalogue {
             new Idempotence(),
             new ConsumerGroups(),
             new OffsetCommits(),
+            new Retention(),
             new ControllerElection(),
             new NMinusOne(),
             new MinInSync(),

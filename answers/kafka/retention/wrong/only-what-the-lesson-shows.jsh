@@ -1,0 +1,2 @@
+// caught by: old-clicks-expire
+// the lesson's own lines

@@ -1,0 +1,125 @@
+package quorumbook.labs.kafka.retention;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import quorumbook.labs.Bench;
+import quorumbook.labs.Patience;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.probe.TopicRecord;
+
+/** The topic with several values for each key. */
+final class Addresses {
+    /** Other values are noted in quotes. */
+    static final String TOMBSTONE = "null";
+
+    static final Note<Long> RETENTION = Note.number("retention of the addresses in ms");
+    static final Note<Long> TOMBSTONE_RETENTION = Note.number("retention of tombstones in ms");
+    static final Note<List<String>> OUTDATED = Note.words("keys with outdated values", ", ");
+    static final Note<List<String>> OF_CUSTOMER = Note.words("values of the deleted customer", ", ");
+    static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
+
+    private static final List<String> OTHERS = List.of("ana", "ben", "cleo");
+    private static final int MOVES = 3;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private Addresses() {}
+
+    static void setUp(Bench bench) throws Exception {
+        String topic = bench.given().value("addresses");
+        Topics.create(bench, topic, 1);
+        try (var producer = Topics.producer(bench, Map.of())) {
+            for (int move = 1; move <= MOVES; move++) {
+                for (String key : Stream.concat(
+                                OTHERS.stream(), Stream.of(bench.given().value("customer")))
+                        .toList()) {
+                    producer.send(new ProducerRecord<>(topic, key, address(key, move)))
+                            .get();
+                }
+            }
+        }
+    }
+
+    private static String address(String key, int move) {
+        return (10 * move + OTHERS.indexOf(key)) + " Mill Road";
+    }
+
+    static void inspect(Trial trial) throws Exception {
+        Bench bench = trial.bench();
+        String topic = trial.given("addresses");
+        if (TopicProbe.current(bench, topic).partitions().isEmpty()) {
+            // As the application's next record would.
+            Topics.create(bench, topic, 1);
+        }
+        long retention = Retention.retentionMillis(bench.admin(), topic);
+        trial.note(RETENTION, retention == Long.MAX_VALUE ? -1 : retention);
+        trial.note(
+                TOMBSTONE_RETENTION, Long.parseLong(TopicProbe.setting(bench.admin(), topic, "delete.retention.ms")));
+        boolean compacts =
+                TopicProbe.setting(bench.admin(), topic, "cleanup.policy").contains("compact");
+        writeUntilCleaned(trial, topic, compacts ? TIMEOUT : Duration.ZERO);
+        List<TopicRecord> records = TopicProbe.committed(bench, topic);
+        trial.note(
+                OF_CUSTOMER,
+                values(records, trial.given("customer"))
+                        .map(value -> value.map(text -> "\"" + text + "\"").orElse(TOMBSTONE))
+                        .toList());
+        trial.note(
+                LOST,
+                OTHERS.stream()
+                        .filter(key -> !values(records, key)
+                                .reduce(Optional.empty(), (earlier, later) -> later)
+                                .equals(Optional.of(address(key, MOVES))))
+                        .toList());
+    }
+
+    private static Stream<Optional<String>> values(List<TopicRecord> records, String key) {
+        return records.stream()
+                .filter(each -> each.key().equals(Optional.of(key)))
+                .map(TopicRecord::value);
+    }
+
+    /** The lab's records roll the segment, so the result does not depend on the pauses between the learner's commands. */
+    private static void writeUntilCleaned(Trial trial, String topic, Duration timeout) throws Exception {
+        trial.phase("records keep arriving");
+        try (var producer = Topics.producer(trial.bench(), Map.of())) {
+            var update = new ProducerRecord<>(topic, 0, "lab", "1 Test Lane");
+            long first = producer.send(update).get().offset();
+            Patience patience = trial.bench().patience();
+            var seen = Eventually.look(
+                    timeout,
+                    Duration.ofMillis(500),
+                    () -> {
+                        patience.goesOn();
+                        producer.send(update).get();
+                        return outdated(TopicProbe.committed(trial.bench(), topic), first);
+                    },
+                    List::isEmpty);
+            if (seen.failure().isPresent()) {
+                throw seen.failure().get();
+            }
+            trial.note(
+                    OUTDATED,
+                    seen.value(),
+                    Optional.of(patience.waited()).filter(any -> !seen.satisfied() && !timeout.isZero()));
+        }
+    }
+
+    /** The keys that have a record up to that offset, and a later one. */
+    private static List<String> outdated(List<TopicRecord> records, long upTo) {
+        return records.stream()
+                .filter(each -> each.offset() <= upTo)
+                .flatMap(each -> each.key().stream())
+                .distinct()
+                .filter(key -> values(records, key).count() > 1)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,75 @@
+package quorumbook.labs.kafka.retention;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.probe.TopicRecord;
+
+/** The topic whose records are up to ten days old. */
+final class Clicks {
+    static final long THREE_DAYS = Duration.ofDays(3).toMillis();
+    static final long FIRST_KEPT = 5;
+    static final Note<Long> RETENTION = Note.number("retention of the clicks in ms");
+
+    /** -1 if the topic has no records. */
+    static final Note<Long> FIRST = Note.number("first offset of the clicks");
+
+    /** The lesson lists these. A segment rolls by the records' timestamps, so it spans at most two days of them. */
+    private static final List<Integer> AGES_IN_HOURS = List.of(240, 230, 220, 150, 140, 90, 80, 60, 45, 20, 2);
+
+    private Clicks() {}
+
+    static void setUp(Bench bench) throws Exception {
+        String topic = bench.given().value("clicks");
+        Topics.create(
+                bench,
+                topic,
+                1,
+                Map.of(
+                        "retention.ms",
+                        "-1",
+                        "segment.ms",
+                        Long.toString(Duration.ofDays(2).toMillis())));
+        try (var producer = Topics.producer(bench, Map.of())) {
+            for (int age : AGES_IN_HOURS) {
+                long timestamp = Instant.now().minus(Duration.ofHours(age)).toEpochMilli();
+                producer.send(new ProducerRecord<>(topic, 0, timestamp, "visit-" + age, age + " hours old"))
+                        .get();
+            }
+        }
+    }
+
+    static void inspect(Trial trial) throws Exception {
+        Bench bench = trial.bench();
+        String topic = trial.given("clicks");
+        boolean exists = !TopicProbe.current(bench, topic).partitions().isEmpty();
+        long retention = exists ? Retention.retentionMillis(bench.admin(), topic) : -1;
+        trial.note(RETENTION, retention);
+        if (retention == THREE_DAYS) {
+            // A topic that was created again has none of the old records to wait for.
+            var seen = Eventually.look(
+                    Worker.CALL_TIMEOUT,
+                    Duration.ofMillis(300),
+                    () -> TopicProbe.committed(bench, topic),
+                    records -> records.isEmpty()
+                            || records.get(0).offset() >= FIRST_KEPT
+                            || !records.get(0).value().orElse("").endsWith(" hours old"));
+            if (!seen.satisfied()) {
+                throw new ClusterException("The broker has not applied the retention yet. Is the machine busy?");
+            }
+            trial.note(
+                    FIRST,
+                    seen.value().stream().map(TopicRecord::offset).findFirst().orElse(-1L));
+        }
+    }
+}

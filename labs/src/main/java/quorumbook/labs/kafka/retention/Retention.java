@@ -1,0 +1,140 @@
+package quorumbook.labs.kafka.retention;
+
+import static quorumbook.labs.kit.Verdicts.pass;
+
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Question;
+import quorumbook.labs.probe.TopicProbe;
+
+/** Retention removes whole segments by age. Compaction keeps the last record of each key, and a tombstone deletes a key. */
+public final class Retention extends Exercise {
+    private static final Question<Long> FIRST_OFFSET = new Question<>(
+            "first-offset",
+            "With a retention of three days, what will be the first offset that a consumer can read?",
+            AnswerType.number());
+    private static final String SETTINGS = "kafka-configs --describe --topic {0}";
+    private static final String RECORDS =
+            "kafka-console-consumer --topic {0} --from-beginning --formatter-property print.key=true";
+
+    public Retention() {
+        super(named("kafka/retention")
+                .on(KRaft.combined(1)
+                        .with(ServerSettings.DEFAULT
+                                .with("log.initial.task.delay.ms", 500)
+                                .with("log.retention.check.interval.ms", 500)
+                                .with("log.cleaner.backoff.ms", 500)))
+                .given(draw -> draw.word("clicks", "clicks-")
+                        .word("addresses", "addresses-")
+                        .word("customer", "dana-"))
+                .setUp(Clicks::setUp)
+                .setUp(Addresses::setUp)
+                .asks(FIRST_OFFSET)
+                .trial(0, trial -> {
+                    Clicks.inspect(trial);
+                    Addresses.inspect(trial);
+                }));
+    }
+
+    /** A negative {@code retention.ms} means for ever, as a policy without {@code delete} does. */
+    static long retentionMillis(Admin admin, String topic) throws Exception {
+        return TopicProbe.setting(admin, topic, "cleanup.policy").contains("delete")
+                ? Long.parseLong(TopicProbe.setting(admin, topic, "retention.ms"))
+                : -1;
+    }
+
+    @Override
+    public List<Check> checks() {
+        String expire = "old-clicks-expire";
+        String compacted = "outdated-addresses-disappear";
+        return List.of(
+                check(expire, "the broker deletes clicks after three days", Retention::clicksExpire),
+                check("first-offset-was-predicted", "you predicted the first offset", Retention::predicted)
+                        .after(expire),
+                check(compacted, "the broker removes outdated addresses, and only those", Retention::compacted),
+                check(
+                                "customer-is-deleted",
+                                "the customer's addresses are gone, and consumers learn of it",
+                                Retention::deleted)
+                        .after(compacted),
+                safety(
+                        "current-addresses-survive",
+                        "the other customers keep their current addresses",
+                        Retention::survive));
+    }
+
+    private static Verdict clicksExpire(Evidence evidence) {
+        String topic = evidence.given("clicks");
+        long retention = evidence.get(Clicks.RETENTION);
+        if (retention != Clicks.THREE_DAYS) {
+            return evidence.expected("{0} has a retention of three days", topic)
+                    .see(SETTINGS, topic)
+                    .actual(retention < 0 ? "it deletes no records by age" : "its retention is {0} ms", retention);
+        }
+        return evidence.get(Clicks.FIRST) == Clicks.FIRST_KEPT
+                ? pass("the segments that are older than three days are gone")
+                : evidence.expected("{0} still has the records that this retention keeps", topic)
+                        .see(RECORDS, topic)
+                        .actual("some of them were deleted in another way; /reset restores them");
+    }
+
+    private static Verdict predicted(Evidence evidence) {
+        long first = evidence.get(Clicks.FIRST);
+        return FIRST_OFFSET
+                .answer(evidence)
+                .compare(
+                        first,
+                        "the first offset is {0}: a segment stays whole until its youngest record has expired",
+                        first);
+    }
+
+    private static Verdict compacted(Evidence evidence) {
+        String topic = evidence.given("addresses");
+        long retention = evidence.get(Addresses.RETENTION);
+        if (retention >= 0) {
+            return evidence.expected("{0} keeps a current address for ever", topic)
+                    .see(SETTINGS, topic)
+                    .actual("its cleanup.policy includes delete, which removes any record after {0} ms", retention);
+        }
+        List<String> outdated = evidence.get(Addresses.OUTDATED);
+        return outdated.isEmpty()
+                ? pass("the cleaner has removed the outdated values")
+                : evidence.expected("an outdated value disappears from {0} within seconds", topic)
+                        .see(SETTINGS, topic)
+                        .at(Addresses.OUTDATED)
+                        .actual("these keys still have outdated values: {0}", outdated);
+    }
+
+    private static Verdict deleted(Evidence evidence) {
+        String topic = evidence.given("addresses");
+        long kept = evidence.get(Addresses.TOMBSTONE_RETENTION);
+        if (kept < Duration.ofHours(1).toMillis()) {
+            return evidence.expected("a consumer that is an hour behind learns of the deletion")
+                    .see(SETTINGS, topic)
+                    .actual("the cleaner removes a tombstone after {0} ms", kept);
+        }
+        List<String> values = evidence.get(Addresses.OF_CUSTOMER);
+        return values.equals(List.of(Addresses.TOMBSTONE))
+                ? pass("only a tombstone is left")
+                : evidence.expected("a tombstone is all that is left of {0}", evidence.given("customer"))
+                        .see(RECORDS, topic)
+                        .actual("the values of that key are: {0}", values);
+    }
+
+    private static Verdict survive(Evidence evidence) {
+        List<String> lost = evidence.get(Addresses.LOST);
+        return lost.isEmpty()
+                ? pass("each has their current address")
+                : evidence.expected("the last record of each other customer has their current address")
+                        .see(RECORDS, evidence.given("addresses"))
+                        .actual("it is deleted or replaced for {0}; /reset restores it", lost);
+    }
+}

@@ -1,0 +1,5 @@
+/** The exercise kafka/retention. */
+@NullMarked
+package quorumbook.labs.kafka.retention;
+
+import org.jspecify.annotations.NullMarked;
