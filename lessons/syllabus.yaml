@@ -98,6 +98,7 @@ tracks:
       - title: Topic and broker settings
         lessons:
           - {name: retention, difficulty: medium, minutes: 20}
+          - {name: listeners, difficulty: easy, minutes: 15}
       - title: Scale
         lessons:
           - {name: add-a-broker, difficulty: medium, minutes: 20}

@@ -15,6 +15,7 @@ import quorumbook.labs.kafka.growinglag.GrowingLag;
 import quorumbook.labs.kafka.highwatermark.HighWatermark;
 import quorumbook.labs.kafka.idempotence.Idempotence;
 import quorumbook.labs.kafka.kraftquorum.KRaftQuorum;
+import quorumbook.labs.kafka.listeners.Listeners;
 import quorumbook.labs.kafka.manyclients.ManyClients;
 import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
@@ -92,6 +93,7 @@ public final class Catalogue {
             new ConsumerGroups(),
             new OffsetCommits(),
             new Retention(),
+            new Listeners(),
             new ControllerElection(),
             new NMinusOne(),
             new MinInSync(),

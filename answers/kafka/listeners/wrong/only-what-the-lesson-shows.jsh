@@ -1,0 +1,2 @@
+// caught by: both-partitions-take-writes
+// the lesson's own lines
