@@ -95,6 +95,7 @@ tracks:
         lessons:
           - {name: consumer-groups, difficulty: medium, minutes: 30}
           - {name: offset-commits, difficulty: medium, minutes: 30}
+          - {name: dead-letters, difficulty: medium, minutes: 30}
       - title: Topic and broker settings
         lessons:
           - {name: retention, difficulty: medium, minutes: 20}

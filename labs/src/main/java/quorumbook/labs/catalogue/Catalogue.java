@@ -9,6 +9,7 @@ import quorumbook.labs.kafka.addabroker.AddABroker;
 import quorumbook.labs.kafka.consumergroups.ConsumerGroups;
 import quorumbook.labs.kafka.controllerelection.ControllerElection;
 import quorumbook.labs.kafka.crashrecovery.CrashRecovery;
+import quorumbook.labs.kafka.deadletters.DeadLetters;
 import quorumbook.labs.kafka.failingwrites.FailingWrites;
 import quorumbook.labs.kafka.firstclient.FirstClient;
 import quorumbook.labs.kafka.growinglag.GrowingLag;
@@ -92,6 +93,7 @@ public final class Catalogue {
             new Idempotence(),
             new ConsumerGroups(),
             new OffsetCommits(),
+            new DeadLetters(),
             new Retention(),
             new Listeners(),
             new ControllerElection(),

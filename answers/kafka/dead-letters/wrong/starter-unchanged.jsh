@@ -1,0 +1,2 @@
+// caught by: invalid-records-are-parked
+// the starter file

@@ -1,0 +1,251 @@
+package quorumbook.labs.kafka.deadletters;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.RecordHandler;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.WorkerGroup;
+import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.probe.TopicRecord;
+
+/** The scenarios for the learner's consumer, on topics and a group of their own. */
+final class Payments {
+    private static final int PARTITIONS = 2;
+    private static final int RECORDS = 8;
+
+    /** Each names its partition and offset. The last two are written after a crash. */
+    private static final List<String> VALUES = IntStream.range(0, RECORDS + PARTITIONS)
+            .mapToObj(index -> "pay-p" + index % PARTITIONS + "-" + index / PARTITIONS)
+            .toList();
+
+    /** One in the middle of a partition, and one at its end. */
+    private static final List<String> INVALID = List.of("pay-p0-2", "pay-p1-3");
+
+    private static final String RETRIED = "pay-p0-1";
+
+    /** The lesson's second, with room for a fetch and for another record's pause. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
+
+    /** A write that the program does not wait for is overtaken by its commit in this time. */
+    private static final Duration SLOW_REQUEST = Duration.ofMillis(1200);
+
+    /** Longer than the default of auto.commit.interval.ms. */
+    private static final Duration AUTO_COMMIT = Duration.ofSeconds(6);
+
+    private final Case run;
+    private final String topic;
+    private final String deadLetters;
+    private final WorkerGroup group;
+    private final Worker first;
+    private final Call consume;
+    private int written;
+    private volatile boolean crashed;
+
+    /** @param failures how often one record fails with a transient error; an invalid one then has one such error first */
+    Payments(Case run, int failures) throws Exception {
+        this.run = run;
+        this.topic = Topics.fresh(run, "case", PARTITIONS);
+        this.deadLetters = Topics.fresh(run, "dead", PARTITIONS);
+        this.group = new WorkerGroup(run, topic);
+        this.first = group.member("consumer 1");
+        this.consume = Call.of(
+                "consume",
+                topic,
+                deadLetters,
+                group.id(),
+                RecordHandler.failing(INVALID, Map.of(RETRIED, failures, "pay-p1-3", Math.min(1, failures))));
+    }
+
+    static void refuseADeadLetter(Case run) throws Exception {
+        String topic = Topics.fresh(run, "case", PARTITIONS);
+        String deadLetters = Topics.fresh(run, "dead", PARTITIONS, Map.of("max.message.bytes", "1000"));
+        WorkerGroup group = new WorkerGroup(run, topic);
+        // Only the first of two dead letters is too large. Its key is random, and fills a producer's batch.
+        byte[] large = new byte[10_000];
+        run.random().nextBytes(large);
+        Topics.append(
+                run.bench(),
+                topic,
+                PARTITIONS,
+                VALUES.subList(0, 6),
+                value -> value.equals(VALUES.get(0)) ? HexFormat.of().formatHex(large) : key(value));
+        Worker consumer = group.member("consumer 1")
+                .start(Call.of(
+                        "consume",
+                        topic,
+                        deadLetters,
+                        group.id(),
+                        RecordHandler.failing(List.of(VALUES.get(0), VALUES.get(2)), Map.of())));
+        run.await(
+                Worker.CALL_TIMEOUT,
+                () -> group.lastReport(consumer, RecordHandler.PERMANENT_ERROR),
+                Optional::isPresent,
+                "the handler gets the invalid record",
+                "it was not called for that record");
+        run.bench().patience().quiet(AUTO_COMMIT, () -> consumer.failure().isPresent());
+        long committed = group.committed(topic, PARTITIONS).get(0);
+        run.expect(
+                committed == 0,
+                "{0} is not skipped",
+                "it is not parked, and the committed offset of its partition is {1}",
+                VALUES.get(0),
+                committed);
+    }
+
+    Payments consumeAll() throws Exception {
+        append(RECORDS);
+        first.start(consume);
+        awaitCommitted(() -> crashed);
+        return this;
+    }
+
+    Payments awaitEachRetry() throws Exception {
+        append(RECORDS);
+        first.start(consume);
+        BooleanSupplier over =
+                () -> group.hasProcessed(List.of(RETRIED)) || first.failure().isPresent();
+        while (!over.getAsBoolean()) {
+            long before = failedAttempts();
+            run.await(
+                    before == 0 ? Worker.CALL_TIMEOUT : RETRY_TIMEOUT,
+                    this::failedAttempts,
+                    now -> now > before || over.getAsBoolean(),
+                    "{1} is tried again within a second, until it is processed",
+                    "the handler has had it {0} times, and the next attempt did not come",
+                    RETRIED);
+        }
+        awaitCommitted(() -> false);
+        return this;
+    }
+
+    private long failedAttempts() {
+        return run.evidence().reports(RecordHandler.TRANSIENT_ERROR).stream()
+                .filter(report -> report.value().startsWith(RETRIED))
+                .count();
+    }
+
+    Payments crashAnywhere() throws Exception {
+        Disturbance inHandler = Disturbance.changeAt("consumer 1 is killed inside this call of the handler", report -> {
+                    group.forget(report.details());
+                    // A commit that the program has sent without waiting arrives in this time.
+                    crashAfter(Duration.ofMillis(100));
+                })
+                .where(report -> !crashed);
+        run.disturb(
+                first,
+                inHandler.duringReport(WorkerGroup.PROCESSED),
+                inHandler.duringReport(RecordHandler.TRANSIENT_ERROR),
+                Disturbance.change(
+                                "a write is slow, and consumer 1 is killed before it arrives",
+                                () -> crashAfter(SLOW_REQUEST))
+                        .beforeRequest()
+                        .on(RequestKind.PRODUCE)
+                        .where(request -> !crashed),
+                Disturbance.change(
+                                "consumer 1 is killed before its next commit arrives", () -> crashAfter(Duration.ZERO))
+                        .beforeRequest()
+                        .where(request -> !crashed
+                                && !request.is(RequestKind.PRODUCE)
+                                && group.lastReport(first, WorkerGroup.PROCESSED)
+                                        .isPresent()));
+        consumeAll();
+        run.stopDisturbing();
+        if (crashed) {
+            // The new records show when the successor has passed all that it is going to repeat.
+            append(PARTITIONS);
+            run.step(
+                    "consumer 2 starts; the committed offsets are {0}",
+                    () -> group.member("consumer 2").start(consume), group.committed(topic, PARTITIONS));
+            awaitCommitted(() -> false);
+        }
+        return this;
+    }
+
+    private void crashAfter(Duration delay) throws Exception {
+        crashed = true;
+        run.bench().patience().quiet(delay, () -> false);
+        group.crash(first, member -> true);
+    }
+
+    /** It waits, so that a program that commits too early fails where that loses a record: in a crash. */
+    Payments expectProcessedOrParked() throws Exception {
+        run.await(
+                Worker.REACTION_TIMEOUT,
+                this::lost,
+                List::isEmpty,
+                "each record is processed or parked",
+                "these were neither, although their offsets are committed: {0}");
+        for (TopicRecord letter : TopicProbe.committed(run.bench(), deadLetters)) {
+            String value = letter.value().orElse("null");
+            run.expect(INVALID.contains(value), "only invalid records are parked", "{0} is parked too", value);
+            String key = letter.key().orElse("null");
+            run.expect(
+                    key.equals(key(value)), "{0} is parked with its key {1}", "its key is {2}", value, key(value), key);
+            expectHeader(letter, "origin-topic", topic);
+            expectHeader(letter, "origin-partition", VALUES.indexOf(value) % PARTITIONS);
+            expectHeader(letter, "origin-offset", VALUES.indexOf(value) / PARTITIONS);
+        }
+        return this;
+    }
+
+    private List<String> lost() throws Exception {
+        List<String> parked = TopicProbe.committed(run.bench(), deadLetters).stream()
+                .flatMap(letter -> letter.value().stream())
+                .toList();
+        return VALUES.subList(0, written).stream()
+                .filter(value -> !parked.contains(value) && !group.hasProcessed(List.of(value)))
+                .toList();
+    }
+
+    private void expectHeader(TopicRecord letter, String name, Object expected) {
+        run.expect(
+                expected.toString().equals(letter.headers().get(name)),
+                "{0} is parked with the header {1}={2}",
+                "its headers are: {3}",
+                letter.value().orElseThrow(),
+                name,
+                expected,
+                new TreeMap<>(letter.headers()).entrySet());
+    }
+
+    void expectOrder() {
+        Map<Integer, List<String>> byPartition = WorkerGroup.processed(run.evidence()).stream()
+                .filter(VALUES::contains)
+                .distinct()
+                .collect(Collectors.groupingBy(value -> VALUES.indexOf(value) % PARTITIONS));
+        for (List<String> order : byPartition.values()) {
+            run.expect(
+                    order.equals(order.stream().sorted().toList()),
+                    "later records of the partition wait",
+                    "they were processed in this order: {0}",
+                    order);
+        }
+    }
+
+    private void awaitCommitted(BooleanSupplier excused) throws InterruptedException {
+        group.awaitCommitted(
+                topic, Collections.nCopies(PARTITIONS, (long) written / PARTITIONS), Worker.CALL_TIMEOUT, excused);
+    }
+
+    private void append(int count) throws Exception {
+        Topics.append(run.bench(), topic, PARTITIONS, VALUES.subList(written, written + count), Payments::key);
+        written += count;
+    }
+
+    private static String key(String value) {
+        return "account" + VALUES.indexOf(value);
+    }
+}
