@@ -22,6 +22,7 @@ import quorumbook.labs.kafka.mininsync.MinInSync;
 import quorumbook.labs.kafka.nminusone.NMinusOne;
 import quorumbook.labs.kafka.offsetcommits.OffsetCommits;
 import quorumbook.labs.kafka.retention.Retention;
+import quorumbook.labs.kafka.sharegroups.ShareGroups;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
 import quorumbook.labs.kafka.uncleanelection.UncleanElection;
@@ -94,6 +95,7 @@ public final class Catalogue {
             new ConsumerGroups(),
             new OffsetCommits(),
             new DeadLetters(),
+            new ShareGroups(),
             new Retention(),
             new Listeners(),
             new ControllerElection(),

@@ -1,0 +1,2 @@
+// caught by: workers-share-a-partition
+// the lesson's own lines

@@ -1,0 +1,154 @@
+package quorumbook.labs.kafka.sharegroups;
+
+import static quorumbook.labs.kit.WorkerGroup.PROCESSED;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.RecordHandler;
+import quorumbook.labs.kit.ShareGroup;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.WorkerGroup;
+
+/** The scenarios for the learner's worker, on a topic and a group of their own. Each task is named after its offset. */
+final class Tasks {
+    private static final int BATCH = 5;
+    private static final int ATTEMPTS = 5;
+
+    /** The records of a killed worker may stay locked. */
+    private static final Duration TIMEOUT = Worker.CALL_TIMEOUT.plus(ShareGroup.LOCK_DURATION);
+
+    private static final Call WORKING = RecordHandler.failing(List.of(), Map.of());
+
+    private final Case run;
+    private final ShareGroup group;
+    private final WorkerGroup workers;
+    private final String topic;
+    private final Worker first;
+    private final List<String> tasks = new ArrayList<>();
+    private volatile boolean crashed;
+
+    Tasks(Case run) throws Exception {
+        this.run = run;
+        this.workers = new WorkerGroup(run, run.unique(run.given("topic")));
+        this.group = ShareGroup.create(run, workers.id());
+        // After the group: a broker that serves the topic has applied the group's settings too.
+        this.topic = Topics.fresh(run, "case", 1);
+        this.first = workers.member("worker 1");
+    }
+
+    void keepOneWorkerBusy() throws Exception {
+        append(1);
+        start(first.holdAt(report -> report.what().equals(PROCESSED)), WORKING);
+        workers.awaitProcessed(tasks);
+        Worker second = workers.member("worker 2");
+        run.step("worker 1 stays inside the handler; worker 2 starts, and tasks arrive", () -> start(second, WORKING));
+        workers.await("worker 2", "doing tasks", Worker.CALL_TIMEOUT, () -> {
+            // More than once, since a fetch of worker 1 may still be waiting at the broker.
+            append(1);
+            return Eventually.holds(
+                            Duration.ofSeconds(1),
+                            () -> workers.lastReport(second, PROCESSED).isPresent())
+                    ? "doing tasks"
+                    : "it has got no task";
+        });
+        run.step("worker 1 continues", first::release);
+        expectDoneExcept();
+    }
+
+    void failSome() throws Exception {
+        append(BATCH);
+        // The second proves invalid only in a retry.
+        List<String> invalid = List.of(tasks.get(1), tasks.get(2));
+        start(first, RecordHandler.failing(invalid, Map.of(tasks.get(2), 1, tasks.get(3), ATTEMPTS - 1)));
+        expectDoneExcept(invalid.toArray(String[]::new));
+        int calls = run.evidence().reports(RecordHandler.PERMANENT_ERROR).size();
+        run.expect(
+                calls == invalid.size(),
+                "each of the invalid tasks {0} causes one permanent error",
+                "they caused {1} together",
+                invalid,
+                calls);
+        List<String> repeated = WorkerGroup.repeated(WorkerGroup.processed(run.evidence()));
+        run.expect(repeated.isEmpty(), "no task is done twice", "these were repeated: {0}", repeated);
+    }
+
+    void failOneForEver() throws Exception {
+        append(BATCH);
+        start(first, RecordHandler.failing(List.of(), Map.of(tasks.get(1), Integer.MAX_VALUE)));
+        expectDoneExcept(tasks.get(1));
+    }
+
+    void crashAnywhere() throws Exception {
+        Disturbance inHandler = Disturbance.changeAt("worker 1 is killed inside this call of the handler", report -> {
+                    workers.forget(report.details());
+                    // An acknowledgement that the program does not wait for arrives in this time, even behind a waiting
+                    // fetch.
+                    crashAfter(Duration.ofMillis(700));
+                })
+                .where(report -> !crashed);
+        run.disturb(
+                first,
+                inHandler.duringReport(PROCESSED),
+                inHandler.duringReport(RecordHandler.TRANSIENT_ERROR),
+                Disturbance.change(
+                                "worker 1 is killed before its next acknowledgement arrives",
+                                () -> crashAfter(Duration.ZERO))
+                        .beforeRequest()
+                        .where(request -> !crashed));
+        append(BATCH);
+        start(first, RecordHandler.failing(List.of(), Map.of(tasks.get(2), 2)));
+        // Not the lag alone: a program that acknowledges too early has none while it still works.
+        workers.awaitProcessed(tasks, () -> crashed);
+        awaitNoLag(() -> crashed);
+        run.stopDisturbing();
+        if (crashed) {
+            append(1);
+            run.step("worker 2 starts", () -> start(workers.member("worker 2"), WORKING));
+        }
+        expectDoneExcept();
+    }
+
+    private void crashAfter(Duration delay) throws Exception {
+        crashed = true;
+        run.bench().patience().quiet(delay, () -> false);
+        workers.crash(first, member -> true);
+    }
+
+    private void expectDoneExcept(String... failing) throws Exception {
+        awaitNoLag(() -> false);
+        run.await(
+                Worker.REACTION_TIMEOUT,
+                () -> tasks.stream()
+                        .filter(task -> !List.of(failing).contains(task) && !workers.hasProcessed(List.of(task)))
+                        .toList(),
+                List::isEmpty,
+                "each task that can succeed is done",
+                "these have left the queue, and are not done: {0}");
+    }
+
+    private void awaitNoLag(BooleanSupplier excused) throws InterruptedException {
+        group.awaitNoLag(workers, new TopicPartition(topic, 0), TIMEOUT, excused);
+    }
+
+    private void start(Worker worker, Call handler) throws Exception {
+        worker.start(Call.of("work", topic, workers.id(), handler));
+    }
+
+    private void append(int count) throws Exception {
+        List<String> batch = IntStream.range(tasks.size(), tasks.size() + count)
+                .mapToObj(offset -> "task-" + offset)
+                .toList();
+        tasks.addAll(batch);
+        Topics.append(run.bench(), topic, 1, batch);
+    }
+}
