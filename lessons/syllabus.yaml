@@ -96,6 +96,7 @@ tracks:
           - {name: consumer-groups, difficulty: medium, minutes: 30}
           - {name: offset-commits, difficulty: medium, minutes: 30}
           - {name: dead-letters, difficulty: medium, minutes: 30}
+          - {name: transactions, difficulty: hard, minutes: 40}
           - {name: share-groups, difficulty: medium, minutes: 25}
       - title: Topic and broker settings
         lessons:

@@ -25,6 +25,7 @@ import quorumbook.labs.kafka.retention.Retention;
 import quorumbook.labs.kafka.sharegroups.ShareGroups;
 import quorumbook.labs.kafka.throughput.Throughput;
 import quorumbook.labs.kafka.topicsandorder.TopicsAndOrder;
+import quorumbook.labs.kafka.transactions.Transactions;
 import quorumbook.labs.kafka.uncleanelection.UncleanElection;
 import quorumbook.labs.zookeeper.acl.Acl;
 import quorumbook.labs.zookeeper.compareandset.CompareAndSet;
@@ -94,6 +95,7 @@ public final class Catalogue {
             new Idempotence(),
             new ConsumerGroups(),
             new OffsetCommits(),
+            new Transactions(),
             new DeadLetters(),
             new ShareGroups(),
             new Retention(),

@@ -1,0 +1,25 @@
+import org.apache.kafka.common.errors.ProducerFencedException;
+
+void convert(String input, String output, String group, String instance) throws Exception {
+    var writer = producer(Map.of("transactional.id", "convert-" + instance));
+    writer.initTransactions();
+    var reader = consumer(group, Map.of(
+            "enable.auto.commit", "false", "isolation.level", "read_committed", "max.poll.records", 1, "group.protocol", "consumer"));
+    reader.subscribe(List.of(input));
+    while (true) {
+        for (var each : reader.poll(Duration.ofMillis(200))) {
+            var partition = new TopicPartition(input, each.partition());
+            try {
+                writer.beginTransaction();
+                writer.send(new ProducerRecord<>(output, each.key(), each.value().toUpperCase()));
+                writer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(each.offset() + 1)), reader.groupMetadata());
+                writer.commitTransaction();
+            } catch (ProducerFencedException replaced) {
+                return;
+            } catch (KafkaException e) {
+                writer.abortTransaction();
+                reader.seek(partition, each.offset());
+            }
+        }
+    }
+}

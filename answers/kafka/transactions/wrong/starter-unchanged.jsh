@@ -1,0 +1,2 @@
+// caught by: records-are-converted
+// the starter file

@@ -1,0 +1,245 @@
+package quorumbook.labs.kafka.transactions;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.WorkerGroup;
+import quorumbook.labs.probe.GroupStatus;
+import quorumbook.labs.probe.TopicProbe;
+
+/** The scenarios for one instance of the learner's service and its replacement, on topics and a group of their own. */
+final class Pipeline {
+    private static final int PARTITIONS = 2;
+    private static final int BATCH = 4;
+    private static final int MAX_BATCH_BYTES = 1000;
+
+    /** Time to see an error, and to act on it. */
+    private static final Duration REACTION = Duration.ofSeconds(2);
+
+    private final Case run;
+    private final String input;
+    private final String output;
+    private final WorkerGroup group;
+    private final Worker first;
+    private final Call convert;
+    private final List<String> values = new ArrayList<>();
+    private volatile boolean interrupted;
+
+    Pipeline(Case run, String name) throws Exception {
+        this.run = run;
+        this.input = Topics.fresh(run, name, PARTITIONS);
+        this.output = Topics.fresh(
+                run, name + "-out", PARTITIONS, Map.of("max.message.bytes", Integer.toString(MAX_BATCH_BYTES)));
+        this.group = new WorkerGroup(run, input);
+        this.first = group.member("instance " + name);
+        this.convert = Call.of("convert", input, output, group.id(), input + "-instance");
+    }
+
+    Pipeline start() throws Exception {
+        append();
+        first.start(convert);
+        return awaitCommitted();
+    }
+
+    Pipeline convertMore() throws Exception {
+        append();
+        return awaitCommitted();
+    }
+
+    Pipeline abortAnInput() throws Exception {
+        try (var producer = Topics.producer(run.bench(), Map.of("transactional.id", input + "-lab"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(input, 0, "k", "aborted")).get();
+            producer.abortTransaction();
+        }
+        // The marker must not be the last entry, since programs differ in whether they commit past it.
+        if (!Eventually.holds(Worker.CALL_TIMEOUT, () -> !TopicProbe.hasOpenTransaction(run.bench(), input))) {
+            throw new ClusterException("The broker did not abort the lab's transaction. Is the machine busy?");
+        }
+        return this;
+    }
+
+    void refuseAResult() throws Exception {
+        // Random, so that it is too large with compression too.
+        byte[] large = new byte[2 * MAX_BATCH_BYTES];
+        run.random().nextBytes(large);
+        Topics.append(run.bench(), input, 1, List.of(HexFormat.of().formatHex(large)), value -> "large");
+        first.start(convert);
+        run.await(
+                Worker.CALL_TIMEOUT,
+                () -> run.requests(first).stream()
+                        .anyMatch(request -> request.operation().equals("produce")),
+                sent -> sent,
+                "convert tries to write the result",
+                "it has sent no record");
+        run.step("more records arrive", this::append);
+        run.bench().patience().quiet(REACTION, () -> first.end().isPresent());
+        long committed = group.committed(input, PARTITIONS).get(0);
+        run.expect(
+                committed == 0,
+                "its input at offset 0 is not skipped",
+                "the committed offset is {0}, and the result is not in the output",
+                committed);
+    }
+
+    Pipeline crashAnywhere() throws Exception {
+        Trial.Action crash = () -> {
+            interrupted = true;
+            group.crash(first, member -> true);
+        };
+        run.disturb(
+                first,
+                Disturbance.change("the instance is killed before its next request arrives", crash)
+                        .beforeRequest()
+                        .where(request -> !interrupted),
+                Disturbance.change("the instance is killed before it gets this reply", crash)
+                        .where(request -> !interrupted));
+        start().convertMore();
+        run.stopDisturbing();
+        return interrupted ? replace() : this;
+    }
+
+    /** A worker of a case shares its JVM and cannot be frozen. To the broker, holding all of its traffic is the same. */
+    Pipeline pauseAnywhere() throws Exception {
+        Fault pause = new Fault.ClientsDelayed(first.link(NodeId.kafka(1)), Duration.ofHours(1));
+        run.disturb(
+                first,
+                Disturbance.change("the instance is paused before its next request", () -> {
+                            interrupted = true;
+                            pause.inflict(run.cluster());
+                            group.evict(first, member -> true);
+                        })
+                        .beforeRequest()
+                        .on(RequestKind.PRODUCE, RequestKind.TRANSACTION_OFFSET_COMMIT, RequestKind.END_TRANSACTION));
+        start();
+        run.stopDisturbing();
+        if (!interrupted) {
+            return this;
+        }
+        replace();
+        List<String> replacement =
+                group.state().members().stream().map(GroupStatus.Member::id).toList();
+        long commits = commitsOfFirst();
+        run.step("the paused instance continues", () -> pause.heal(run.cluster()));
+        expectZombieEnds(commits);
+        group.crash(first, member -> !replacement.contains(member.id()));
+        return convertMore();
+    }
+
+    private void expectZombieEnds(long commitsBefore) throws Exception {
+        if (first.awaitEnd(run.bench().patience(), REACTION).isEmpty()) {
+            // A program may notice only at its next transaction that it is fenced.
+            run.step("more records arrive", this::append);
+        }
+        String expected = "the old instance returns or throws";
+        run.await(
+                Worker.CALL_TIMEOUT,
+                () -> first.end().isPresent() || commitsOfFirst() > commitsBefore,
+                over -> over,
+                expected,
+                "it is still running");
+        run.expect(commitsOfFirst() == commitsBefore, expected, "it has committed another transaction");
+    }
+
+    private long commitsOfFirst() {
+        return run.requests(first).stream()
+                .filter(request -> request.ok() && request.operation().equals("commitTransaction"))
+                .count();
+    }
+
+    /** The new records show when the replacement has passed all that it is going to repeat. */
+    private Pipeline replace() throws Exception {
+        interrupted = false;
+        append();
+        run.step(
+                "its replacement starts; the committed offsets are {0}",
+                () -> group.member("replacement").start(convert), group.committed(input, PARTITIONS));
+        return awaitCommitted();
+    }
+
+    void expectExactlyOnce() throws Exception {
+        List<String> expected = values.stream()
+                .map(value -> key(value) + "=" + value.toUpperCase(Locale.ROOT))
+                .toList();
+        run.await(
+                Worker.REACTION_TIMEOUT,
+                () -> TopicProbe.hasOpenTransaction(run.bench(), output),
+                open -> !open,
+                "a read_committed reader gets the results",
+                "a transaction is still open, and blocks the reader");
+        List<String> results = results();
+        List<String> wrong = without(results, expected);
+        run.expect(
+                wrong.isEmpty(),
+                "each result has the key and the upper-case value of a committed input",
+                "the output has {0}",
+                wrong);
+        List<String> repeated = WorkerGroup.repeated(results);
+        run.expect(repeated.isEmpty(), "each result appears once", "these appear twice: {0}", repeated);
+        if (!results.containsAll(expected)) {
+            run.await(
+                    REACTION,
+                    () -> without(expected, results()),
+                    List::isEmpty,
+                    "each result appears once",
+                    "these are missing: {0}");
+        }
+    }
+
+    private List<String> results() throws Exception {
+        return TopicProbe.committed(run.bench(), output).stream()
+                .map(result ->
+                        result.key().orElse("null") + "=" + result.value().orElse("null"))
+                .toList();
+    }
+
+    private static List<String> without(List<String> all, List<String> others) {
+        return all.stream().filter(each -> !others.contains(each)).toList();
+    }
+
+    private Pipeline awaitCommitted() throws Exception {
+        Admin admin = run.bench().admin();
+        List<Long> ends =
+                TopicProbe.ends(
+                                admin,
+                                TopicProbe.topic(admin, input, run.bench().clock()))
+                        .entrySet()
+                        .stream()
+                        .sorted(Comparator.comparingInt(end -> end.getKey().partition()))
+                        .map(Map.Entry::getValue)
+                        .toList();
+        group.awaitCommitted(input, ends, Worker.CALL_TIMEOUT, () -> interrupted);
+        return this;
+    }
+
+    private void append() throws Exception {
+        List<String> batch = IntStream.range(values.size(), values.size() + BATCH)
+                .mapToObj(number -> "sale" + number)
+                .toList();
+        values.addAll(batch);
+        Topics.append(run.bench(), input, PARTITIONS, batch, Pipeline::key);
+    }
+
+    private static String key(String value) {
+        return value.replace("sale", "k");
+    }
+}
