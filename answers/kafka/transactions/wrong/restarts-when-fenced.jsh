@@ -1,4 +1,5 @@
 // caught by: zombie-stops
+// needs fault: ClientsDelayed
 // The zombie creates a new producer, which fences its replacement.
 void convertOnce(String input, String output, String group, String instance) throws Exception {
     try (var writer = producer(Map.of("transactional.id", instance));
