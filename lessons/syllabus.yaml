@@ -20,6 +20,21 @@ core:
   - kafka/min-in-sync
   - kafka/unclean-election
 
+# Added after 1.0.0. An abbreviation such as "tr" keeps the meaning that it had before.
+newer:
+  - zookeeper/sync
+  - zookeeper/observers
+  - zookeeper/reconfig
+  - zookeeper/on-disk
+  - zookeeper/missing-server
+  - kafka/retention
+  - kafka/transactions
+  - kafka/dead-letters
+  - kafka/listeners
+  - kafka/share-groups
+  - kafka/failing-writes
+  - kafka/growing-lag
+
 tracks:
   - name: welcome
     title: Welcome

@@ -131,7 +131,7 @@ public final class TopicProbe {
     /** The offset of the first entry that each partition still has. */
     public static Map<TopicPartition, Long> starts(Admin admin, Event.TopicSeen topic)
             throws ExecutionException, InterruptedException {
-        return offsets(admin, topic, OffsetSpec.earliest());
+        return offsets(admin, topic, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     }
 
     /** The offset after the last entry of each partition. */

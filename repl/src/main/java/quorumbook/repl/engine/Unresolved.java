@@ -30,6 +30,12 @@ record Unresolved(JShell shell) {
     }
 
     static String inWords(DeclarationSnippet snippet, List<String> missing) {
-        return Texts.of("{0} cannot be used until {1} is declared", snippet.name(), Texts.join(", and ", missing));
+        boolean needsOverload = missing.stream().anyMatch(each -> each.startsWith("method " + snippet.name() + "("));
+        return Texts.of(
+                needsOverload
+                        ? "{0} cannot find {1}; if that is an overload, put both into a class"
+                        : "{0} cannot be used until {1} is declared",
+                snippet.name(),
+                Texts.join(", and ", missing));
     }
 }

@@ -1,5 +1,6 @@
 package quorumbook.repl.ide;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
+import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import quorumbook.labs.Lab;
@@ -85,9 +87,13 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
     private String javadoc() {
         String markdown = "**" + title + "**\n\n" + task.replaceFirst("^#.*", "");
         String html = HtmlRenderer.builder()
+                .extensions(List.of(TablesExtension.create()))
                 .escapeHtml(true)
                 .build()
-                .render(Parser.builder().build().parse(markdown));
+                .render(Parser.builder()
+                        .extensions(List.of(TablesExtension.create()))
+                        .build()
+                        .parse(markdown));
         return html.replace("&quot;", "\"")
                 .replace("</p>", "\n")
                 .replace("</li>", "")

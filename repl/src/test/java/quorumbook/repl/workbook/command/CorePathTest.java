@@ -64,4 +64,11 @@ class CorePathTest extends AtThePrompt {
                 .hasSameSizeAs(workbook.book().syllabus().core())
                 .anyMatch(line -> line.contains("node-kinds"));
     }
+
+    @Test
+    void aNewerLessonTakesNoAbbreviationOfAnOlderOne() {
+        assertThat(lessonAfter("/goto tr")).isEqualTo("tree");
+        assertThat(lessonAfter("/goto tra")).isEqualTo("transactions");
+        assertThat(lessonAfter("/goto miss")).isEqualTo("missed-events");
+    }
 }
