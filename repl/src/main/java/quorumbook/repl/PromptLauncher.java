@@ -161,8 +161,8 @@ final class PromptLauncher {
         try {
             workbook.host().interpreters().warmUp();
             Backends.Chosen chosen = program.chosen();
-            screen.happened(Page.of(Span.faint(
-                    Message.of("Servers run as {0}.", chosen.backend().name()))));
+            screen.happened(Page.of(Span.faint(Message.of(
+                    "Servers run as {0}.", Message.of(chosen.backend().name())))));
             sweep(program, screen);
             if (Boolean.getBoolean(Training.TRAINEE)) {
                 // For its classes: the trainee itself starts no containers.

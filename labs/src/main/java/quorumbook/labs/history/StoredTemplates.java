@@ -2,6 +2,7 @@ package quorumbook.labs.history;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import quorumbook.labs.text.Texts;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ public final class StoredTemplates {
     private static final String TEMPLATE = "template";
     private static final String SEPARATOR = "separator";
     private static final String ARGUMENTS = "arguments";
+    private static final Set<String> SHOWN_AS_ARGUMENTS = Set.of(ARGUMENTS, "expected", "actual");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private StoredTemplates() {}
@@ -41,7 +43,7 @@ public final class StoredTemplates {
                 .forEach(field -> collect(
                         field.getValue(),
                         at.appendProperty(field.getKey()),
-                        field.getKey().equals(ARGUMENTS),
+                        SHOWN_AS_ARGUMENTS.contains(field.getKey()),
                         templates));
     }
 

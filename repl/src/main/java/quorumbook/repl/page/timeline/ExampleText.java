@@ -3,7 +3,6 @@ package quorumbook.repl.page.timeline;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
@@ -11,6 +10,7 @@ import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.Columns;
 
@@ -133,6 +133,6 @@ public record ExampleText(List<Line> lines) {
     }
 
     public String text() {
-        return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
+        return lines.stream().map(Line::text).collect(Texts.joining("\n"));
     }
 }

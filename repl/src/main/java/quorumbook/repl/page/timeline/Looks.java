@@ -18,7 +18,9 @@ final class Looks {
                             Lane.LEARNER,
                             Sign.TYPED,
                             Texts.of("you typed {0}", noted.value().replace('\n', ' ')))
-                    : seen(Texts.of("noted: {0} = {1}", noted.name(), noted.value()));
+                    : seen(Texts.of(
+                            "noted: {0} = {1}",
+                            noted.name(), noted.value().isEmpty() ? Texts.of("none") : noted.value()));
         }
         if (event instanceof Event.Phase phase) {
             return seen(Texts.of("phase: {0}", Texts.of(phase.name())));
