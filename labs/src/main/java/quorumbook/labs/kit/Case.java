@@ -334,13 +334,16 @@ public final class Case extends Trial {
         Eventually.Sight<T> seen = lookSinceDisturbance(patience, part, value, condition);
         // On a busy machine, waiting longer is cheaper than repeating the case in new JVMs.
         for (int parts = 1;
-                parts < setting.timeoutDivisor()
-                        && !seen.satisfied()
-                        && patience.waited().sparedMillis() < part.toMillis() / 2;
+                parts < setting.timeoutDivisor() && !seen.satisfied() && wasBusy(patience.waited(), part);
                 parts++) {
             seen = lookSinceDisturbance(patience, part, value, condition);
         }
         return seen;
+    }
+
+    /** The program's own processor time counts too, since most of it goes to the other cases in its JVMs. */
+    private static boolean wasBusy(Waited waited, Duration timeout) {
+        return waited.sparedMillis() < timeout.toMillis() / 2 || waited.ownMillis() > waited.millis() / 3;
     }
 
     private <T> Eventually.Sight<T> lookSinceDisturbance(
