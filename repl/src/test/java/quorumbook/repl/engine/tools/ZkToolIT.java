@@ -106,7 +106,7 @@ final class ZkToolIT {
 
     @Test
     void namesTheNearestOfAnUnknownCommand() throws Exception {
-        assertThat(refused("crate /a")).isEqualTo("Command not found: crate. Did you mean create?\n");
+        assertThat(refused("crate /a")).isEqualTo("Command not found: crate. Did you mean create, crst?\n");
         assertThat(refused("multi")).contains("zk.multi(");
     }
 
