@@ -57,7 +57,8 @@ record CopyLicences(Path table, Path texts) {
                 .filter(columns -> Stream.of(columns[0].split(" ")).anyMatch(start -> jar.startsWith(start + "-")))
                 .findFirst()
                 .orElseThrow(() -> new IOException(jar + ".jar has no licence text. Add its licence to " + table));
-        if (row.length == 1) {
+        if (row[1].equals("0BSD")) {
+            Files.writeString(target.resolve("LICENSE"), "SPDX-License-Identifier: 0BSD\n");
             return;
         }
         StringBuilder text = new StringBuilder();
