@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.ready.Readiness;
@@ -43,7 +42,6 @@ public final class TopicService {
     /** A producer for one round. It does not retry, and gives up after a few seconds. */
     public static KafkaProducer<String, String> producer(Bench bench) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", bench.cluster().bootstrapServers(),
                 "enable.idempotence", false,
                 "enable.metrics.push", false,
                 "retries", 0,
@@ -51,7 +49,7 @@ public final class TopicService {
                 "max.block.ms", 4_000,
                 "request.timeout.ms", 8_000,
                 "delivery.timeout.ms", 8_000);
-        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        return Topics.producer(bench, settings);
     }
 
     /** If the brokers run and the topic is still there, this lets the application do a round, and then runs {@code more}. */
