@@ -52,6 +52,10 @@ final class TrialCode {
             "debrief",
             "floor");
 
+    /** Shared and never closed, because indexing the class path takes most of an analysis. Guarded by the class. */
+    private static final StandardJavaFileManager FILES =
+            ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, StandardCharsets.UTF_8);
+
     private final Map<String, Node> nodes = new HashMap<>();
 
     private record Node(String tokens, Set<String> references) {}
@@ -59,24 +63,24 @@ final class TrialCode {
     private TrialCode() {}
 
     /** @throws ProofException if the files do not compile */
-    static TrialCode of(List<Path> sources) throws IOException {
+    static synchronized TrialCode of(List<Path> sources) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            List<String> options = List.of("-proc:none", "-classpath", System.getProperty("java.class.path"));
-            JavacTask task = (JavacTask) compiler.getTask(
-                    null, files, diagnostics, options, null, files.getJavaFileObjectsFromPaths(sources));
-            Trees trees = Trees.instance(task);
-            List<Unit> units = new ArrayList<>();
-            for (CompilationUnitTree file : task.parse()) {
-                units.addAll(SourceUnits.of(file, trees.getSourcePositions()));
-            }
-            task.analyze();
-            requireNoError(diagnostics);
-            TrialCode code = new TrialCode();
-            code.index(units, trees);
-            return code;
+        // Forgets the text of sources, which may have changed.
+        FILES.flush();
+        List<String> options = List.of("-proc:none", "-classpath", System.getProperty("java.class.path"));
+        JavacTask task = (JavacTask)
+                compiler.getTask(null, FILES, diagnostics, options, null, FILES.getJavaFileObjectsFromPaths(sources));
+        Trees trees = Trees.instance(task);
+        List<Unit> units = new ArrayList<>();
+        for (CompilationUnitTree file : task.parse()) {
+            units.addAll(SourceUnits.of(file, trees.getSourcePositions()));
         }
+        task.analyze();
+        requireNoError(diagnostics);
+        TrialCode code = new TrialCode();
+        code.index(units, trees);
+        return code;
     }
 
     private static void requireNoError(DiagnosticCollector<JavaFileObject> diagnostics) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.repl.course.CourseFolder;
 
-/** The digest of each exercise's trial code. Analysing a package takes a second or two, so each is analysed once. */
+/** The digest of each exercise's trial code. Each package is analysed once. */
 public final class TrialDigests {
     private final Path sourceRoot;
     private final Optional<CourseFolder> course;
