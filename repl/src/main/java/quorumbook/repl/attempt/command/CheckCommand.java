@@ -5,6 +5,7 @@ import java.util.function.Function;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Drill;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -37,7 +38,9 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
                 .gap()
                 .line(Span.strong("What happened"))
                 .markdown(drill.debrief(drill.causes().drawnBy(session.given().seed())))
-                .line(Span.faint("/retry gives you the same symptom with another cause."))
+                .line(Span.faint(Texts.of(
+                        "This symptom has {0} possible causes. /retry gives you the next one.",
+                        drill.causes().ids().size())))
                 .done();
     }
 
