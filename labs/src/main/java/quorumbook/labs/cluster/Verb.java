@@ -32,4 +32,9 @@ public enum Verb {
     public boolean bringsUp() {
         return this == STARTED || this == RESTARTED || this == RESUMED || this == REJOINED;
     }
+
+    /** Whether the server is out of service afterwards, at least for a while. */
+    public boolean takesDown() {
+        return this == STOPPED || this == KILLED || this == RESTARTED || this == PAUSED || this == ISOLATED;
+    }
 }

@@ -12,7 +12,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
@@ -101,10 +100,8 @@ public final class GrowingLag extends Drill {
 
     private static void abandonTransaction(Bench bench) throws Exception {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", bench.cluster().bootstrapServers(),
-                "transactional.id", bench.given().fill("import-$topic"),
-                "transaction.timeout.ms", Integer.MAX_VALUE);
-        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                "transactional.id", bench.given().fill("import-$topic"), "transaction.timeout.ms", Integer.MAX_VALUE);
+        var producer = Topics.producer(bench, settings);
         try {
             producer.initTransactions();
             producer.beginTransaction();

@@ -38,8 +38,6 @@ public final class MissingServer extends Drill {
     private static final NodeId MISSING = NodeId.zk(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final List<String> ALL_VOTERS = List.of("server.1", "server.2", "server.3");
-    private static final Set<Verb> TAKES_DOWN =
-            Set.of(Verb.STOPPED, Verb.KILLED, Verb.RESTARTED, Verb.PAUSED, Verb.ISOLATED);
     private static final Set<Verb> RECONNECTS = Set.of(Verb.RESUMED, Verb.REJOINED);
 
     // Half a file header: a server deletes a log of 0 bytes by itself.
@@ -154,7 +152,7 @@ public final class MissingServer extends Drill {
         for (Event.Done action : evidence.actions().all()) {
             NodeId server = Actions.node(action);
             downSince.entrySet().removeIf(down -> joinedBetween(evidence, down.getKey(), down.getValue(), action.at()));
-            if (TAKES_DOWN.contains(Actions.verb(action))) {
+            if (Actions.verb(action).takesDown()) {
                 downSince.put(server, action.at());
             } else if (RECONNECTS.contains(Actions.verb(action))) {
                 downSince.remove(server);

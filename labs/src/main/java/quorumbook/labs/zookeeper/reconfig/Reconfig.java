@@ -41,8 +41,6 @@ public final class Reconfig extends Exercise {
     private static final Ensemble SERVERS = Ensemble.of(3).reconfigurable(2).stopped();
     private static final NodeId LEADER = NodeId.zk(2);
     private static final List<NodeId> GOAL = List.of(NodeId.zk(3), NodeId.zk(4), NodeId.zk(5));
-    private static final Set<Verb> TAKE_DOWN =
-            Set.of(Verb.STOPPED, Verb.KILLED, Verb.RESTARTED, Verb.PAUSED, Verb.ISOLATED);
 
     public Reconfig() {
         super(named("zookeeper/reconfig")
@@ -153,7 +151,7 @@ public final class Reconfig extends Exercise {
                 members = MembersProbe.RECONFIGURED.read(noted);
             }
             Actions action = new Actions(event instanceof Event.Done done ? List.of(done) : List.of());
-            action.where(done -> TAKE_DOWN.contains(Actions.verb(done))).nodes().forEach(running::remove);
+            action.where(done -> Actions.verb(done).takesDown()).nodes().forEach(running::remove);
             if (members.votersAmong(running) <= members.majority()) {
                 return Optional.of(evidence.expected("the running voters are still a majority if one of them fails")
                         .at(event)
