@@ -130,6 +130,12 @@ public final class OnDisk extends Exercise {
                 .map(before::name)
                 .distinct()
                 .toList();
+        if (different.isEmpty() && !before.find(before.root()).equals(now.find(now.root()))) {
+            return evidence.expected("{0} itself has its versions and zxids", now.root())
+                    .see("zk stat {0}", now.root())
+                    .at(now.event())
+                    .actual("a write after the recovery has changed them; /reset brings the whole log back");
+        }
         return different.isEmpty()
                 ? pass(
                         "all {0} orders have their data, versions and zxids",
