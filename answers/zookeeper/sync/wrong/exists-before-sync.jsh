@@ -4,7 +4,8 @@ String readLatest(String path) throws Exception {
     if (zk.exists(path, false) == null) return null;
     zk.sync(path);
     try {
-        return new String(zk.getData(path, false, null), java.nio.charset.StandardCharsets.UTF_8);
+        byte[] data = zk.getData(path, false, null);
+        return data == null ? "" : new String(data, StandardCharsets.UTF_8);
     } catch (KeeperException.NoNodeException e) {
         return null;
     }

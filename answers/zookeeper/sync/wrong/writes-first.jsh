@@ -3,7 +3,8 @@
 String readLatest(String path) throws Exception {
     zk.setData(given("price"), new byte[0], -1);
     try {
-        return new String(zk.getData(path, false, null), java.nio.charset.StandardCharsets.UTF_8);
+        byte[] data = zk.getData(path, false, null);
+        return data == null ? "" : new String(data, StandardCharsets.UTF_8);
     } catch (KeeperException.NoNodeException e) {
         return null;
     }

@@ -75,10 +75,21 @@ record LaggingFollower(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
 
     void emptyData(Case run) throws Exception {
         String path = run.freshZnode("price");
-        String result = reader(run).call(read(path));
+        Worker reader = reader(run);
+        String result = reader.call(read(path));
         run.expect(
                 result.isEmpty(),
                 "readLatest(…) returns an empty string for a znode whose data has 0 bytes",
+                "it returned {0}",
+                result);
+        run.step("another client sets the znode's data to null", () -> {
+            writer.setData(path, null, -1);
+            witness.sync(path);
+        });
+        result = reader.call(read(path));
+        run.expect(
+                result.isEmpty(),
+                "readLatest(…) returns an empty string for a znode whose data is null",
                 "it returned {0}",
                 result);
     }
