@@ -22,6 +22,7 @@ final class Addresses {
 
     static final Note<Long> RETENTION = Note.number("retention of the addresses in ms");
     static final Note<Long> TOMBSTONE_RETENTION = Note.number("retention of tombstones in ms");
+    static final Note<Long> DIRTY_PERCENT = Note.number("percentage of new data that the cleaner waits for");
     static final Note<List<String>> OUTDATED = Note.words("keys with outdated values", ", ");
     static final Note<List<String>> OF_CUSTOMER = Note.words("values of the deleted customer", ", ");
     static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
@@ -62,6 +63,7 @@ final class Addresses {
         trial.note(RETENTION, retention == Long.MAX_VALUE ? -1 : retention);
         trial.note(
                 TOMBSTONE_RETENTION, Long.parseLong(TopicProbe.setting(bench.admin(), topic, "delete.retention.ms")));
+        trial.note(DIRTY_PERCENT, dirtyPercent(bench, topic));
         boolean compacts =
                 TopicProbe.setting(bench.admin(), topic, "cleanup.policy").contains("compact");
         writeUntilCleaned(trial, topic, compacts ? TIMEOUT : Duration.ZERO);
@@ -78,6 +80,13 @@ final class Addresses {
                                 .reduce(Optional.empty(), (earlier, later) -> later)
                                 .equals(Optional.of(address(key, MOVES))))
                         .toList());
+    }
+
+    /** From the settings, because a few records are already half of this small topic. */
+    private static long dirtyPercent(Bench bench, String topic) throws Exception {
+        long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
+        double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
+        return lag <= TIMEOUT.toMillis() ? 0 : Math.round(100 * ratio);
     }
 
     private static Stream<Optional<String>> values(List<TopicRecord> records, String key) {

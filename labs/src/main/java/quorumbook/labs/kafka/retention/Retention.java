@@ -105,6 +105,12 @@ public final class Retention extends Exercise {
                     .actual("its cleanup.policy includes delete, which removes any record after {0} ms", retention);
         }
         List<String> outdated = evidence.get(Addresses.OUTDATED);
+        long dirty = evidence.get(Addresses.DIRTY_PERCENT);
+        if (outdated.isEmpty() && dirty > 10) {
+            return evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
+                    .see(SETTINGS, topic)
+                    .actual("the cleaner waits until {0}% of it is new", dirty);
+        }
         return outdated.isEmpty()
                 ? pass("the cleaner has removed the outdated values")
                 : evidence.expected("an outdated value disappears from {0} within seconds", topic)
