@@ -108,7 +108,7 @@ final class Servers {
             }
         }
         String template = controller
-                ? "{0} is the active controller, controller epoch {1}"
+                ? "{0} is the active controller in epoch {1}"
                 : server ? "{0} leads in epoch {1}" : "{0} leads {2} in epoch {1}";
         return Mark.of(lane, Sign.LEADS, Texts.of(template, led.server(), led.epoch(), led.office()));
     }

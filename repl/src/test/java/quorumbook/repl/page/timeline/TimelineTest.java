@@ -64,7 +64,7 @@ class TimelineTest {
         Story story = new Story().controls(2, 4).after(9_000).controls(1, 5);
         Timeline timeline = Timeline.of(story.history(), List.of());
 
-        assertThat(timeline.moments().get(1).words()).isEqualTo("kafka1 is the active controller, controller epoch 5");
+        assertThat(timeline.moments().get(1).words()).isEqualTo("kafka1 is the active controller in epoch 5");
         assertThat(timeline.state(Lane.of(NodeId.kafka(1)), 2)).contains(State.LEADS);
         assertThat(timeline.state(Lane.of(NodeId.kafka(2)), 1)).contains(State.LEADS);
         assertThat(timeline.state(Lane.of(NodeId.kafka(2)), 2)).contains(State.SERVES);
