@@ -8,10 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
@@ -59,16 +56,10 @@ public final class ShareGroup {
 
     /** Sets the group to start at the beginning of its topics. Members that are left when the trial ends are removed. */
     public static ShareGroup create(Trial trial, String id) throws ExecutionException, InterruptedException {
-        Admin admin = trial.bench().admin();
-        List<AlterConfigOp> settings = Stream.of(
-                        new ConfigEntry("share.auto.offset.reset", "earliest"),
-                        new ConfigEntry("share.record.lock.duration.ms", Long.toString(LOCK_DURATION.toMillis())))
-                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
-                .toList();
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, id), settings))
-                .all()
-                .get();
-        ShareGroup group = new ShareGroup(admin, id);
+        ConfigResource settings = new ConfigResource(ConfigResource.Type.GROUP, id);
+        KafkaConfigs.set(trial.bench(), settings, "share.auto.offset.reset", "earliest");
+        KafkaConfigs.set(trial.bench(), settings, "share.record.lock.duration.ms", LOCK_DURATION.toMillis());
+        ShareGroup group = new ShareGroup(trial.bench().admin(), id);
         trial.closeAtEnd(group::removeMembers);
         return group;
     }

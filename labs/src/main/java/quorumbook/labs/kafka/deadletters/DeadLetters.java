@@ -32,7 +32,10 @@ public final class DeadLetters extends Exercise {
                         2,
                         Search.when(
                                 INVALID,
-                                run -> new Payments(run, 0).consumeAll().expectProcessedOrParked()),
+                                run -> new Payments(run, 0)
+                                        .consumeAll()
+                                        .consumeMore()
+                                        .expectProcessedOrParked()),
                         Search.when(
                                 OUTAGE,
                                 run -> new Payments(run, LONG_OUTAGE)

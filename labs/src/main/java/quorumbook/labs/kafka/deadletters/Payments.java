@@ -26,13 +26,13 @@ final class Payments {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 8;
 
-    /** Each names its partition and offset. The last two are written after a crash. */
+    /** Each names its partition and offset. The last two are written later. */
     private static final List<String> VALUES = IntStream.range(0, RECORDS + PARTITIONS)
             .mapToObj(index -> "pay-p" + index % PARTITIONS + "-" + index / PARTITIONS)
             .toList();
 
-    /** One in the middle of a partition, and one at its end. */
-    private static final List<String> INVALID = List.of("pay-p0-2", "pay-p1-3");
+    /** Two at the same offset in the middle of their partitions, and one at an end. */
+    private static final List<String> INVALID = List.of("pay-p0-2", "pay-p1-2", "pay-p1-3");
 
     private static final String RETRIED = "pay-p0-1";
 
@@ -112,15 +112,28 @@ final class Payments {
         return this;
     }
 
+    Payments consumeMore() throws Exception {
+        run.step("more records arrive", () -> append(PARTITIONS));
+        awaitCommitted(() -> false);
+        return this;
+    }
+
     Payments awaitEachRetry() throws Exception {
         append(RECORDS);
         first.start(consume);
         BooleanSupplier over =
                 () -> group.hasProcessed(List.of(RETRIED)) || first.failure().isPresent();
+        run.await(
+                Worker.CALL_TIMEOUT,
+                this::failedAttempts,
+                now -> now > 0 || over.getAsBoolean(),
+                "the handler gets {1}",
+                "it was not called for that record",
+                RETRIED);
         while (!over.getAsBoolean()) {
             long before = failedAttempts();
             run.await(
-                    before == 0 ? Worker.CALL_TIMEOUT : RETRY_TIMEOUT,
+                    RETRY_TIMEOUT,
                     this::failedAttempts,
                     now -> now > before || over.getAsBoolean(),
                     "{1} is tried again within a second, until it is processed",

@@ -6,11 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -25,6 +22,7 @@ import quorumbook.labs.kit.Causes;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.KafkaConfigs;
 import quorumbook.labs.kit.TopicService;
 import quorumbook.labs.kit.Topics;
 
@@ -38,9 +36,12 @@ public final class FailingWrites extends Drill {
 
     private static final Causes CAUSES = Causes.of(
                     "size-limit",
-                    bench -> set(bench, new ConfigResource(ConfigResource.Type.BROKER, ""), "message.max.bytes", 1024))
-            .or("compaction", bench -> set(bench, topic(bench), "cleanup.policy", "compact"))
-            .or("timestamp-limit", bench -> set(bench, topic(bench), "message.timestamp.before.max.ms", 3_600_000));
+                    bench -> KafkaConfigs.set(
+                            bench, new ConfigResource(ConfigResource.Type.BROKER, ""), "message.max.bytes", 1024))
+            .or("compaction", bench -> KafkaConfigs.set(bench, topic(bench), "cleanup.policy", "compact"))
+            .or(
+                    "timestamp-limit",
+                    bench -> KafkaConfigs.set(bench, topic(bench), "message.timestamp.before.max.ms", 3_600_000));
 
     private static final Note<Long> WAITING = Note.number("readings waiting");
     private static final Note<String> SETTING = Note.text("the topic's ");
@@ -62,7 +63,7 @@ public final class FailingWrites extends Drill {
 
     private static void setUp(Bench bench) throws Exception {
         Topics.create(bench, bench.given().value("topic"), 1);
-        set(bench, topic(bench), RETENTION_MS, RETENTION.toMillis());
+        KafkaConfigs.set(bench, topic(bench), RETENTION_MS, RETENTION.toMillis());
         TopicService.launch(bench, new Gateway(bench));
         CAUSES.stage(bench);
         if (!Eventually.holds(TIMEOUT, () -> waitingAfterRound(bench) > 1)) {
@@ -77,14 +78,6 @@ public final class FailingWrites extends Drill {
 
     private static ConfigResource topic(Bench bench) {
         return new ConfigResource(ConfigResource.Type.TOPIC, bench.given().value("topic"));
-    }
-
-    private static void set(Bench bench, ConfigResource resource, String key, Object value) throws Exception {
-        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(key, value.toString()), AlterConfigOp.OpType.SET);
-        bench.admin()
-                .incrementalAlterConfigs(Map.of(resource, List.of(change)))
-                .all()
-                .get();
     }
 
     private static List<Event> inspect(Bench bench) throws Exception {

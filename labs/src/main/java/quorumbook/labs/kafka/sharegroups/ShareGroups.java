@@ -27,8 +27,11 @@ public final class ShareGroups extends Exercise {
                 .search(
                         2,
                         Search.when(BUSY, run -> new Tasks(run).keepOneWorkerBusy()),
-                        Search.when(FAIL, run -> new Tasks(run).failSome(), run -> new Tasks(run).failOneForEver()),
-                        Search.when(CRASHES, run -> new Tasks(run).crashAnywhere())
+                        Search.when(FAIL, run -> new Tasks(run).failSome(), run -> new Tasks(run).failTwoForEver()),
+                        Search.when(
+                                        CRASHES,
+                                        run -> new Tasks(run).crashAnywhere(),
+                                        run -> new Tasks(run).killBusyWorker())
                                 .budget(12)));
     }
 

@@ -47,6 +47,20 @@ final class Tasks {
     }
 
     void keepOneWorkerBusy() throws Exception {
+        overtakeFirstWorker();
+        run.step("worker 1 continues", first::release);
+        expectDoneExcept();
+    }
+
+    /** The other worker gets a task that is older than those that it has done. */
+    void killBusyWorker() throws Exception {
+        overtakeFirstWorker();
+        workers.forget(tasks.get(0));
+        run.step("worker 1 is killed inside the handler", () -> crashAfter(Duration.ZERO));
+        expectDoneExcept();
+    }
+
+    private void overtakeFirstWorker() throws Exception {
         append(1);
         start(first.holdAt(report -> report.what().equals(PROCESSED)), WORKING);
         workers.awaitProcessed(tasks);
@@ -61,8 +75,6 @@ final class Tasks {
                     ? "doing tasks"
                     : "it has got no task";
         });
-        run.step("worker 1 continues", first::release);
-        expectDoneExcept();
     }
 
     void failSome() throws Exception {
@@ -82,10 +94,21 @@ final class Tasks {
         run.expect(repeated.isEmpty(), "no task is done twice", "these were repeated: {0}", repeated);
     }
 
-    void failOneForEver() throws Exception {
+    void failTwoForEver() throws Exception {
         append(BATCH);
-        start(first, RecordHandler.failing(List.of(), Map.of(tasks.get(1), Integer.MAX_VALUE)));
-        expectDoneExcept(tasks.get(1));
+        String failing = tasks.get(1);
+        run.step(
+                "a second task with the value {0} arrives",
+                () -> Topics.append(run.bench(), topic, 1, List.of(failing)), failing);
+        start(first, RecordHandler.failing(List.of(), Map.of(failing, Integer.MAX_VALUE)));
+        expectDoneExcept(failing);
+        run.await(
+                Worker.REACTION_TIMEOUT,
+                () -> run.evidence().reports(RecordHandler.TRANSIENT_ERROR).size(),
+                attempts -> attempts >= 2 * ATTEMPTS,
+                "each of the two tasks with the value {1} gets five attempts",
+                "they got {0} together",
+                failing);
     }
 
     void crashAnywhere() throws Exception {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
@@ -18,6 +19,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.KafkaConfigs;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -33,6 +35,12 @@ final class Pipeline {
 
     /** Time to see an error, and to act on it. */
     private static final Duration REACTION = Duration.ofSeconds(2);
+
+    /** Twice the lesson's five seconds. */
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Shorter than the usual timeouts of a poll. */
+    private static final Duration RECORD_INTERVAL = Duration.ofMillis(300);
 
     private final Case run;
     private final String input;
@@ -64,6 +72,23 @@ final class Pipeline {
         return awaitCommitted();
     }
 
+    Pipeline convertSteadyInput() throws Exception {
+        List<Long> before = group.committed(input, PARTITIONS);
+        run.await(
+                COMMIT_TIMEOUT,
+                () -> {
+                    append(1, List.of("sale" + values.size()));
+                    return Eventually.holds(
+                            RECORD_INTERVAL,
+                            () -> first.end().isPresent() || !before.equals(group.committed(input, PARTITIONS)));
+                },
+                committed -> committed,
+                "it commits within five seconds, also while records keep arriving",
+                "the committed offsets stay at {1}",
+                before);
+        return awaitCommitted();
+    }
+
     Pipeline abortAnInput() throws Exception {
         try (var producer = Topics.producer(run.bench(), Map.of("transactional.id", input + "-lab"))) {
             producer.initTransactions();
@@ -78,11 +103,11 @@ final class Pipeline {
         return this;
     }
 
-    void refuseAResult() throws Exception {
+    Pipeline refuseAResult() throws Exception {
         // Random, so that it is too large with compression too.
         byte[] large = new byte[2 * MAX_BATCH_BYTES];
         run.random().nextBytes(large);
-        Topics.append(run.bench(), input, 1, List.of(HexFormat.of().formatHex(large)), value -> "large");
+        append(1, List.of("sale0", HexFormat.of().formatHex(large)));
         first.start(convert);
         run.await(
                 Worker.CALL_TIMEOUT,
@@ -95,10 +120,24 @@ final class Pipeline {
         run.bench().patience().quiet(REACTION, () -> first.end().isPresent());
         long committed = group.committed(input, PARTITIONS).get(0);
         run.expect(
-                committed == 0,
-                "its input at offset 0 is not skipped",
+                committed <= 1,
+                "its input at offset 1 is not skipped",
                 "the committed offset is {0}, and the result is not in the output",
                 committed);
+        run.step(
+                "the broker accepts such a result from now on",
+                () -> KafkaConfigs.set(
+                        run.bench(),
+                        new ConfigResource(ConfigResource.Type.TOPIC, output),
+                        "max.message.bytes",
+                        1_000_000));
+        // The program may have thrown, or may pause for long, so a replacement does whatever is left.
+        Eventually.holds(
+                Worker.REACTION_TIMEOUT,
+                () -> first.end().isPresent()
+                        || group.committed(input, PARTITIONS).get(0) > 1);
+        run.step("the instance is killed", () -> group.crash(first, member -> true));
+        return replace();
     }
 
     Pipeline crashAnywhere() throws Exception {
@@ -178,7 +217,7 @@ final class Pipeline {
 
     void expectExactlyOnce() throws Exception {
         List<String> expected = values.stream()
-                .map(value -> key(value) + "=" + value.toUpperCase(Locale.ROOT))
+                .map(value -> describe(key(value), value.toUpperCase(Locale.ROOT)))
                 .toList();
         run.await(
                 Worker.REACTION_TIMEOUT,
@@ -208,8 +247,12 @@ final class Pipeline {
     private List<String> results() throws Exception {
         return TopicProbe.committed(run.bench(), output).stream()
                 .map(result ->
-                        result.key().orElse("null") + "=" + result.value().orElse("null"))
+                        describe(result.key().orElse("null"), result.value().orElse("null")))
                 .toList();
+    }
+
+    private static String describe(String key, String value) {
+        return key + "=" + (value.length() > MAX_BATCH_BYTES ? value.substring(0, 8) + "…" : value);
     }
 
     private static List<String> without(List<String> all, List<String> others) {
@@ -235,11 +278,15 @@ final class Pipeline {
         List<String> batch = IntStream.range(values.size(), values.size() + BATCH)
                 .mapToObj(number -> "sale" + number)
                 .toList();
+        append(PARTITIONS, batch);
+    }
+
+    private void append(int partitions, List<String> batch) throws Exception {
         values.addAll(batch);
-        Topics.append(run.bench(), input, PARTITIONS, batch, Pipeline::key);
+        Topics.append(run.bench(), input, partitions, batch, Pipeline::key);
     }
 
     private static String key(String value) {
-        return value.replace("sale", "k");
+        return value.startsWith("sale") ? value.replace("sale", "k") : "large";
     }
 }

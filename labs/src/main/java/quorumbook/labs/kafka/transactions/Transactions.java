@@ -33,7 +33,12 @@ public final class Transactions extends Exercise {
                 })
                 .search(
                         2,
-                        Search.when(READS, run -> new Pipeline(run, "a").start().expectExactlyOnce()),
+                        Search.when(
+                                READS,
+                                run -> new Pipeline(run, "a")
+                                        .start()
+                                        .convertSteadyInput()
+                                        .expectExactlyOnce()),
                         Search.when(TWO_RUN, Transactions::twoInstances),
                         Search.when(
                                 ABORTED,
@@ -41,7 +46,9 @@ public final class Transactions extends Exercise {
                                         .abortAnInput()
                                         .start()
                                         .expectExactlyOnce()),
-                        Search.when(REFUSED, run -> new Pipeline(run, "a").refuseAResult()),
+                        Search.when(
+                                REFUSED,
+                                run -> new Pipeline(run, "a").refuseAResult().expectExactlyOnce()),
                         Search.when(
                                         CRASHES,
                                         run -> new Pipeline(run, "a")
