@@ -2,6 +2,7 @@ package quorumbook.labs.kit;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.program.Program;
@@ -10,10 +11,16 @@ import quorumbook.labs.program.Program;
 final class CallEvents {
     private CallEvents() {}
 
-    static Event.Called of(Instant at, String worker, Call call, Program.End end) {
+    static Event.Called of(
+            Instant at, String worker, Call call, Program.End end, UnaryOperator<String> describeResult) {
         if (end instanceof Program.End.Returned returned) {
             return new Event.Called(
-                    at, worker, call.method(), Event.CallEnd.RETURNED, unquoted(returned.value()), Optional.empty());
+                    at,
+                    worker,
+                    call.method(),
+                    Event.CallEnd.RETURNED,
+                    describeResult.apply(unquoted(returned.value())),
+                    Optional.empty());
         }
         return end instanceof Program.End.Threw threw
                 ? new Event.Called(at, worker, call.method(), Event.CallEnd.THREW, threw.exception(), Optional.empty())

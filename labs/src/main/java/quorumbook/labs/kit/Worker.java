@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import quorumbook.labs.Patience;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
@@ -53,6 +54,7 @@ public final class Worker implements AutoCloseable {
 
     private Optional<Reach> direct = Optional.empty();
     private volatile Call call = Call.NOTHING;
+    private volatile UnaryOperator<String> describeResult = UnaryOperator.identity();
 
     Worker(Trial trial, String name, Programs programs, Optional<CaseTraffic> traffic) {
         this.trial = trial;
@@ -71,6 +73,12 @@ public final class Worker implements AutoCloseable {
     /** Gives the program these addresses instead of a proxy. Call it before the first call. */
     public Worker connectTo(Reach addresses) {
         direct = Optional.of(addresses);
+        return this;
+    }
+
+    /** Rewrites what each call returns before it is recorded. A text that the worker's JVM composes cannot be translated. */
+    public Worker describeResults(UnaryOperator<String> description) {
+        describeResult = description;
         return this;
     }
 
@@ -250,7 +258,7 @@ public final class Worker implements AutoCloseable {
         Patience patience = trial.bench().patience();
         trial.look(patience, CALL_TIMEOUT, this::hasEnded, Boolean::booleanValue);
         Instant now = trial.bench().clock().instant();
-        return end().map(end -> CallEvents.of(now, name, call, end))
+        return end().map(end -> CallEvents.of(now, name, call, end, describeResult))
                 .orElseGet(() -> CallEvents.timedOut(now, name, call, patience.waited()));
     }
 

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
 
@@ -30,11 +31,11 @@ final class Documents {
         this.run = run;
         this.path = run.freshZnode("doc");
         this.writer = run.worker("writer");
-        this.reader = run.worker("reader");
+        this.reader = run.worker("reader").describeResults(Documents::describeLoaded);
         this.load = Call.of("load", path).as("""
                 ((java.util.concurrent.Callable<String>) () -> {
                     byte[] loaded = {0};
-                    return loaded == null ? "null" : loaded.length + " bytes with SHA-256 " + java.util.HexFormat.of()
+                    return loaded == null ? "null" : loaded.length + " " + java.util.HexFormat.of()
                             .formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(loaded), 0, 4);
                 }).call()""");
 
@@ -73,6 +74,16 @@ final class Documents {
         expectWhole(reader.awaitReturn());
         writer.awaitReturn();
         forgetOlder();
+    }
+
+    /** The result is a length and a digest, unless load returned null. */
+    private static String describeLoaded(String result) {
+        String[] fields = result.split(" ", 2);
+        return fields.length == 2 ? describe(fields[0], fields[1]) : result;
+    }
+
+    private static String describe(String length, String digest) {
+        return Message.of("{0} bytes with SHA-256 {1}", length, digest);
     }
 
     private void forgetOlder() {
@@ -116,8 +127,9 @@ final class Documents {
         int seed = run.random().nextInt();
         byte[] document = new byte[length];
         new Random(seed).nextBytes(document);
-        allowed.add(length + " bytes with SHA-256 "
-                + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4));
+        allowed.add(describe(
+                Integer.toString(length),
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4)));
         // Calls that differ only in their strings are compiled once.
         return new Call("store", """
                 {
