@@ -62,7 +62,7 @@ public interface Program extends AutoCloseable {
         record Returned(String value) implements End {
             @Override
             public String words() {
-                return value.isEmpty() ? "returned" : Texts.of("returned {0}", value);
+                return value.isEmpty() ? Texts.of("returned") : Texts.of("returned {0}", value);
             }
         }
 
@@ -71,6 +71,11 @@ public interface Program extends AutoCloseable {
             @Override
             public String words() {
                 return Texts.of("threw {0}", exception);
+            }
+
+            @Override
+            public String inBrief() {
+                return Texts.of("threw {0}", exception.split(": ", 2)[0]);
             }
         }
 

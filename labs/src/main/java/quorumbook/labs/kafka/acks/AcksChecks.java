@@ -47,7 +47,7 @@ final class AcksChecks {
         Failure failure = trial.expected(
                         "{0} values reported as acknowledged while nothing is wrong", AcksScenario.MANY)
                 .at(AcksScenario.REPORTED_WITHOUT_FAULTS);
-        String end = trial.find(AcksScenario.END_WITHOUT_FAULTS).orElse("went on");
+        String end = Message.of(trial.find(AcksScenario.END_WITHOUT_FAULTS).orElse("went on"));
         return trial.find(Sender.OTHER_REPORT)
                 .map(other ->
                         failure.actual("{0} were reported, and send {1}; it also reported: {2}", reported, end, other))
