@@ -11,6 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
@@ -105,8 +106,8 @@ final class Sending {
 
     private List<String> records() throws Exception {
         return TopicProbe.log(run.bench(), topic).entries().stream()
-                .map(entry ->
-                        entry.key().orElse("(no key)") + "=" + entry.value().stripTrailing())
+                .map(entry -> Message.of(
+                        "{0}={1}", entry.key().orElse("(no key)"), entry.value().stripTrailing()))
                 .sorted()
                 .toList();
     }

@@ -19,7 +19,7 @@ public final class Idempotence extends Exercise {
     private static final String LATE_REPLY = "a reply is late";
     private static final String LOST_REPLIES = "replies are lost";
     private static final String LOST_REQUEST = "a request is lost";
-    private static final String OUTAGE = "requests are lost for over " + Outage.LENGTH.toSeconds() + " s";
+    private static final String OUTAGE = Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds());
 
     public Idempotence() {
         super(named("kafka/idempotence")

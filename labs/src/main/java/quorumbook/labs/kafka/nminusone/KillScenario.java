@@ -22,6 +22,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Request;
 import quorumbook.labs.kafka.nminusone.NMinusOne.Topic;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
@@ -79,7 +80,7 @@ final class KillScenario {
 
     private void testWith(List<Integer> alive) throws Exception {
         String dead = Integer.toString(NMinusOne.BROKERS - alive.size());
-        trial.phase(dead + " of 3 brokers dead");
+        trial.phase(Message.of("{0} of 3 brokers dead", dead));
         if (alive.isEmpty()) {
             trial.note(DEAD, dead);
             tryWithoutBrokers();
@@ -103,7 +104,7 @@ final class KillScenario {
                 .await(
                         topics,
                         timeout,
-                        "get the ISR " + brokers,
+                        Message.of("get the ISR {0}", brokers.toString()),
                         partition -> ReplicaProbe.inSync(partition).equals(brokers));
         partitions.forEach(bench::note);
         return partitions;

@@ -23,7 +23,6 @@ import quorumbook.labs.kit.Trial;
 public final class NMinusOne extends Exercise {
     static final int BROKERS = 3;
 
-    private static final String ROW = " with 0, 1, 2 and 3 dead brokers? Four times yes or no.";
     private static final AnswerType<List<Boolean>> CELLS = AnswerType.of(
             "yes or no for 0, 1, 2 and 3 dead brokers",
             "no yes no yes",
@@ -41,10 +40,26 @@ public final class NMinusOne extends Exercise {
                     .map(words -> List.copyOf(new TreeSet<>(words))));
 
     static final List<Row> TABLE = List.of(
-            row("writes-min-1", true, Topic.ONE, "min.insync.replicas=1: is a write with acks=all taken"),
-            row("writes-min-2", true, Topic.TWO, "min.insync.replicas=2: is a write with acks=all taken"),
-            row("reads-min-1", false, Topic.ONE, "min.insync.replicas=1: can everything be read"),
-            row("reads-min-2", false, Topic.TWO, "min.insync.replicas=2: can everything be read"));
+            row(
+                    "writes-min-1",
+                    true,
+                    Topic.ONE,
+                    "min.insync.replicas=1: is a write with acks=all taken with 0, 1, 2 and 3 dead brokers? Four times yes or no."),
+            row(
+                    "writes-min-2",
+                    true,
+                    Topic.TWO,
+                    "min.insync.replicas=2: is a write with acks=all taken with 0, 1, 2 and 3 dead brokers? Four times yes or no."),
+            row(
+                    "reads-min-1",
+                    false,
+                    Topic.ONE,
+                    "min.insync.replicas=1: can everything be read with 0, 1, 2 and 3 dead brokers? Four times yes or no."),
+            row(
+                    "reads-min-2",
+                    false,
+                    Topic.TWO,
+                    "min.insync.replicas=2: can everything be read with 0, 1, 2 and 3 dead brokers? Four times yes or no."));
     static final Question<Long> LOST = new Question<>(
             "lost", "All three come back. How many of the acknowledged records are lost?", AnswerType.number());
     static final List<Question<List<String>>> IN_SYNC = List.of(
@@ -89,7 +104,7 @@ public final class NMinusOne extends Exercise {
     }
 
     private static Row row(String id, boolean writes, Topic topic, String text) {
-        return new Row(new Question<>(id, text + ROW, CELLS), writes, topic);
+        return new Row(new Question<>(id, text, CELLS), writes, topic);
     }
 
     /** The experiment takes half a minute, so it runs only when there is something to compare it with. */

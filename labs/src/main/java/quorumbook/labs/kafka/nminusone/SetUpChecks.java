@@ -17,6 +17,7 @@ import quorumbook.labs.kafka.nminusone.NMinusOne.Topic;
 import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.probe.ReplicaProbe;
 
@@ -126,8 +127,8 @@ final class SetUpChecks {
                     .on(NodeId.parse(broker).orElseThrow());
             Event.Done last = actions.last().orElseThrow(() -> stopWith(failure.actual("{0} ended by itself", broker)));
             if (Actions.verb(last) != Verb.KILLED) {
-                throw stopWith(
-                        failure.actual("{0} was {1}", broker, last.proof().verb()));
+                throw stopWith(failure.actual(
+                        "{0} was {1}", broker, Message.of(last.proof().verb())));
             }
         }
         return down;
