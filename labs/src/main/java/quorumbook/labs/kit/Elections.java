@@ -66,8 +66,11 @@ public record Elections(Evidence evidence) {
         String actual = Message.of(
                 "{0}",
                 servers.stream()
-                        .map(server -> server + " "
-                                + now.of(server).map(EnsembleProbe::state).orElse("unseen"))
+                        .map(server -> Message.of(
+                                "{0} {1}",
+                                server,
+                                Message.of(
+                                        now.of(server).map(EnsembleProbe::state).orElse("unseen"))))
                         .toList());
         return actual.equals(expected)
                 ? pass("{0}", actual)

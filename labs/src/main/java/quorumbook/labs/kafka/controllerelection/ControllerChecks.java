@@ -70,7 +70,9 @@ final class ControllerChecks {
         Verdict verdict = evidence.actions()
                 .last()
                 .map(done -> failure.actual(
-                        instead(done, terms), Actions.node(done), done.proof().verb()))
+                        instead(done, terms),
+                        Actions.node(done),
+                        Message.of(done.proof().verb())))
                 .orElseGet(() -> failure.actual("nothing was done to any server"));
         // If no broker was killed, it does not matter which one was the controller.
         return evidence.actions().of(Verb.KILLED).nodes().stream().anyMatch(node -> node.kind() == NodeId.Kind.KAFKA)

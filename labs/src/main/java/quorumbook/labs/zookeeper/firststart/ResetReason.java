@@ -45,6 +45,7 @@ final class ResetReason {
         return actions.where(done -> Actions.verb(done) != Verb.STARTED)
                 .first()
                 .map(done -> Message.of(
-                        "{0} was {1}", Actions.node(done), done.proof().verb()));
+                        "{0} was {1}",
+                        Actions.node(done), Message.of(done.proof().verb())));
     }
 }

@@ -84,7 +84,8 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
                     .at(others.first().get())
                     .actual(
                             "{0} was {1}; /reset starts again",
-                            others.nodes().get(0), others.first().get().proof().verb());
+                            others.nodes().get(0),
+                            Message.of(others.first().get().proof().verb()));
         }
         if (!started.equals(servers(started.size()))) {
             return failure.see("/cluster").at(Event.Done.class).actual("started: {0}; /reset starts again", started);
@@ -150,11 +151,11 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
             }
             Prediction<Optional<NodeId>> prediction =
                     FirstStart.QUESTIONS.get(started - 1).answer(evidence, deadline(started));
-            String name = leader.get().map(NodeId::toString).orElse("nobody");
+            String name = leader.get().map(NodeId::toString).orElse(Message.of("nobody"));
             if (!prediction.value().equals(leader.get())) {
                 return unlessDisturbed(explained(prediction.wrong().see("/logs zk{0} 100", started), started, name));
             }
-            right.add(prediction.event().question() + ": " + name);
+            right.add(Message.of("{0}: {1}", prediction.event().question(), name));
         }
         return pass("{0}", right);
     }

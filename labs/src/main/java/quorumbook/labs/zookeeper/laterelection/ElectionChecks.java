@@ -115,7 +115,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         List<String> up = Stream.of(THIRD, NodeId.zk(5))
                 .flatMap(server -> now.of(server).stream())
                 .filter(sight -> sight.role() != Role.DOWN)
-                .map(sight -> Message.of("{0} is there: {1}", sight.node(), EnsembleProbe.state(sight)))
+                .map(sight -> Message.of("{0} is there: {1}", sight.node(), Message.of(EnsembleProbe.state(sight))))
                 .toList();
         return up.isEmpty()
                 ? pass("zk3 and zk5 do not run")
