@@ -47,7 +47,7 @@
         </section>
     @elseif(page.hasExercise())
         <section id="check" class="panel" aria-label="${Texts.of("Last check")}">
-            <div class="title"><h2>${Texts.of("Last check")}</h2><span>${Texts.of("None yet. Type")} <code>/check</code>.</span></div>
+            <div class="title"><h2>${Texts.of("Last check")}</h2><span>${Texts.of("None yet. Type")} <code>/check</code>${Texts.of(".")}</span></div>
         </section>
     @endif
 </aside>

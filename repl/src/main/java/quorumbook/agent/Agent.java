@@ -41,7 +41,7 @@ public final class Agent {
         System.setErr(printed.stream(Channel.ERR));
         System.setIn(typed);
         printed.start();
-        Given.eventsGoTo(sentence -> send(Channel.EVENT, sentence.getBytes(StandardCharsets.UTF_8)));
+        Given.eventsGoTo(notice -> send(Channel.EVENT, notice.getBytes(StandardCharsets.UTF_8)));
         WorkerLogs.sendTo(batch -> send(Channel.LOG, batch));
         Reports.goTo(report -> {
             // A trial may kill the JVM inside this report.

@@ -18,7 +18,7 @@ public enum Channel {
     ERR,
     /** From the agent: somebody reads standard input and nothing is there. */
     ASK,
-    /** From the agent: a sentence on something that happened by itself. */
+    /** From the agent: a {@link Notice} of something that happened by itself. */
     EVENT,
     /** From the agent: what the learner's code reports, a number, what and value; it waits for {@link #HEARD}. */
     REPORT,

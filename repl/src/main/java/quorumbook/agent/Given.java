@@ -10,7 +10,7 @@ public final class Given {
     private static volatile String connectString = "";
     private static volatile String bootstrapServers = "";
     private static volatile Map<String, String> values = Map.of();
-    private static volatile Consumer<String> events = sentence -> {};
+    private static volatile Consumer<String> events = notice -> {};
     private static volatile Optional<Connection> zooKeeper = Optional.empty();
     private static volatile Optional<Connection> kafka = Optional.empty();
 
@@ -46,8 +46,8 @@ public final class Given {
         events = consumer;
     }
 
-    static void event(String sentence) {
-        events.accept(sentence);
+    static void event(String notice) {
+        events.accept(notice);
     }
 
     static void connect(String toZooKeeper, String toKafka, Map<String, String> given) {

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.history.Event;
 
 /** The learner's {@code zk}: a client of the lab's ensemble whose events are shown above the prompt. */
 public final class GivenZooKeeper {
@@ -23,10 +24,17 @@ public final class GivenZooKeeper {
         ZooKeeper client = new ZooKeeper(Given.connectString(), SESSION_TIMEOUT_MILLIS, reporting);
         Given.opened(Optional.of(connection(client)), Optional.empty());
         if (!reporting.connected.await(FIRST_CONNECTION_SECONDS, TimeUnit.SECONDS)) {
-            System.err.println("zk is not connected: no server let it in within " + FIRST_CONNECTION_SECONDS
-                    + " s. It keeps trying.\n/cluster shows which servers run.");
+            reportNotConnected();
         }
         return SnippetLoader.share("zk", client);
+    }
+
+    private static void reportNotConnected() {
+        if (System.err instanceof WorkerStream log) {
+            log.print(Notice.NOT_CONNECTED.inEnglish(FIRST_CONNECTION_SECONDS));
+        } else {
+            Notice.NOT_CONNECTED.send(FIRST_CONNECTION_SECONDS);
+        }
     }
 
     private static Given.Connection connection(ZooKeeper client) {
@@ -72,7 +80,7 @@ public final class GivenZooKeeper {
         @Override
         public void process(WatchedEvent event) {
             if (event.getType() != Event.EventType.None) {
-                Given.event("watch fired: " + event.getType() + " " + event.getPath());
+                Notice.WATCH_FIRED.send(event.getType(), event.getPath());
                 return;
             }
             boolean first = connected.getCount() > 0;
@@ -80,17 +88,17 @@ public final class GivenZooKeeper {
                 connected.countDown();
             }
             if (!first && event.getState() != Event.KeeperState.Closed) {
-                Given.event(sentence(event.getState()));
+                report(event.getState());
             }
         }
 
-        private static String sentence(Event.KeeperState state) {
-            return switch (state) {
-                case SyncConnected -> "zk: connected again, the same session (SyncConnected)";
-                case Disconnected -> "zk: no server answers; the session may still live (Disconnected)";
-                case Expired -> "zk: the session is over, and so is this client; /java restart opens another (Expired)";
-                default -> "zk: " + state;
-            };
+        private static void report(Event.KeeperState state) {
+            switch (state) {
+                case SyncConnected -> Notice.RECONNECTED.send();
+                case Disconnected -> Notice.DISCONNECTED.send();
+                case Expired -> Notice.EXPIRED.send();
+                default -> Notice.OTHER_STATE.send(state);
+            }
         }
     }
 }

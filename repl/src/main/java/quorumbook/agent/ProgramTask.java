@@ -89,7 +89,7 @@ final class ProgramTask extends SnippetTask {
                 .toList();
         join(closing, FOR_CLIENTS);
         if (!closing.isEmpty()) {
-            Given.event("The clients that the stopped code created end with it.");
+            Notice.CLIENTS_CLOSED.send();
         }
     }
 
@@ -110,7 +110,7 @@ final class ProgramTask extends SnippetTask {
                     try {
                         client.close();
                     } catch (Exception e) {
-                        Given.event("A client of the stopped code could not be closed. /java restart ends it.");
+                        Notice.CLIENT_NOT_CLOSED.send();
                     }
                 },
                 "quorumbook-closing");

@@ -50,10 +50,9 @@ public final class UsualAddresses {
         for (String each : addresses.split(",")) {
             String address = each.strip();
             if (usual.matcher(address).matches() && !isAmong(address, ofTheLab)) {
-                String message = address + " is not a server of this lab. Use " + instead + " as the address.";
                 // Curator, or the learner's own retry loop, may swallow the exception.
-                Given.event(message);
-                throw new IllegalArgumentException(message);
+                Notice.FOREIGN_ADDRESS.send(address, instead);
+                throw new IllegalArgumentException(Notice.FOREIGN_ADDRESS.inEnglish(address, instead));
             }
         }
     }

@@ -1,6 +1,7 @@
 package quorumbook.labs.cell;
 
 import java.util.Locale;
+import quorumbook.labs.text.Texts;
 
 /** What a stranger's program may not have without end. */
 public enum Limit {
@@ -24,9 +25,14 @@ public enum Limit {
         return words;
     }
 
+    /** The limit, followed by what the program did. */
+    public String note() {
+        return Texts.of("{0} ({1})", this, words);
+    }
+
     /** As it stands in a result: {@code "limit: memory"}. */
     @Override
     public String toString() {
-        return "limit: " + name().toLowerCase(Locale.ROOT);
+        return Texts.of("limit: {0}", name().toLowerCase(Locale.ROOT));
     }
 }

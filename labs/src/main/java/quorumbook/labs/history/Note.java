@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.text.Texts;
 
 /**
  * A typed fact that a trial records and a check reads. It is stored as an {@link Event.Noted}, or in the situation of a
@@ -51,7 +52,9 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
 
     /** The same fact about one of several things, such as a server. The subject is appended to the name. */
     public Note<T> of(Object subject) {
-        return new Note<>(name + subject, parser, printer);
+        boolean isTranslatable = name.endsWith(" ") && Texts.isLiteral(name);
+        return new Note<>(
+                isTranslatable ? Texts.of(name + "{0}", String.valueOf(subject)) : name + subject, parser, printer);
     }
 
     /** The subject, if the event was made by a note from {@link #of}. */

@@ -3,6 +3,7 @@ package quorumbook.labs.history;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /**
  * A wait for something of the learner's that was in vain, and what the machine could do meanwhile: silence counts against
@@ -33,11 +34,13 @@ public record Waited(long millis, long sparedMillis, long ownMillis, int process
         boolean starved = sparedMillis < Math.min(millis, limit.toMillis()) / LEAST_PART;
         boolean byThemselves = ownMillis >= millis * processors / OWN_PART;
         return starved && !byThemselves
-                ? Optional.of(String.format(
-                        Locale.ROOT,
-                        "the machine is too busy: in the %.1f s that were waited, a program could run for %.1f s",
-                        millis / 1000.0,
-                        sparedMillis / 1000.0))
+                ? Optional.of(Texts.of(
+                        "the machine is too busy: in the {0} s that were waited, a program could run for {1} s",
+                        seconds(millis), seconds(sparedMillis)))
                 : Optional.empty();
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.1f", millis / 1000.0);
     }
 }

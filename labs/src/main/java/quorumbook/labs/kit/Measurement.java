@@ -19,6 +19,7 @@ import quorumbook.labs.text.Texts;
  */
 public record Measurement(long perSecond, long p50Micros, long p99Micros) {
     private static final int BAR = 22;
+    private static final int LABEL = 22;
 
     /** @param latencies in nanoseconds, of all requests or of a sample */
     public static Measurement of(long records, Duration took, Collection<Long> latencies) {
@@ -61,14 +62,12 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
         if (runs.isEmpty()) {
             return List.of();
         }
-        String label = "%-22s";
+
         String figures = " %10s %8s %8s  %s";
         long longest = Math.max(1, runs.values().stream().mapToLong(bar).max().orElseThrow());
-        List<String> lines = new ArrayList<>(List.of(row(
-                label.formatted(title),
-                figures.formatted("records/s", "p50 ms", "p99 ms", "").stripTrailing())));
+        List<String> lines = new ArrayList<>(List.of(row(Texts.of(title), Texts.of("  records/s   p50 ms   p99 ms"))));
         runs.forEach((name, run) -> lines.add(row(
-                label.formatted("  " + name),
+                Texts.of("  {0}", Texts.of(name)),
                 figures.formatted(grouped(run.perSecond), millis(run.p50Micros), millis(run.p99Micros), "#".repeat((int)
                                 Math.max(1, bar.applyAsLong(run) * BAR / longest))))));
         return lines;
@@ -76,6 +75,7 @@ public record Measurement(long perSecond, long p50Micros, long p99Micros) {
 
     /** The label stays a text of its own, so that it can be translated and padded again. */
     private static String row(String label, String figures) {
-        return Texts.join("", List.of(Texts.of(label), figures));
+        String padding = " ".repeat(Math.max(0, LABEL - label.length()));
+        return Texts.join("", List.of(Texts.of("{0}{1}", label, padding), figures));
     }
 }

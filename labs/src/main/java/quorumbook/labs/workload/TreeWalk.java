@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Room;
 import quorumbook.labs.history.Znode;
+import quorumbook.labs.text.Texts;
 
 /** Reads a subtree through a client of ours, parents before children, children in the order of their names. */
 public final class TreeWalk {
@@ -38,8 +39,10 @@ public final class TreeWalk {
         client.sync(root, (code, path, context) -> {}, null);
         TreeWalk walk = new TreeWalk(client);
         if (!walk.from(root)) {
-            throw new ClusterException("Znode " + root + " and those below it hold more than " + Room.MEGABYTES
-                    + " MB, and we read no more. Delete what is not needed (deleteall) or /reset, and begin again.");
+            throw new ClusterException(Texts.of(
+                    "Znode {0} and those below it hold more than {1} MB, and we read no more. Delete what is"
+                            + " not needed (deleteall) or /reset, and begin again.",
+                    root, Room.MEGABYTES));
         }
         return new Event.TreeSeen(clock.instant(), root, walk.znodes);
     }

@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.text.Texts;
 
 /** The thread of a client that hands events to watchers, in the order in which the server sent them. */
 public final class WatchQueue {
@@ -21,8 +22,9 @@ public final class WatchQueue {
         CountDownLatch handled = new CountDownLatch(1);
         client.exists("/", false, (code, path, context, stat) -> handled.countDown(), null);
         if (!handled.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new ClusterException("ZooKeeper has not answered for " + PATIENCE.toSeconds()
-                    + " s. Look at /cluster: does a majority run?");
+            throw new ClusterException(Texts.of(
+                    "ZooKeeper has not answered for {0} s. Look at /cluster: does a majority run?",
+                    PATIENCE.toSeconds()));
         }
     }
 }

@@ -16,6 +16,7 @@ import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Position;
 import quorumbook.labs.history.Recorder;
 import quorumbook.labs.history.Request;
+import quorumbook.labs.text.Texts;
 
 /** A client of ZooKeeper whose every operation is noted with its outcome. One at a time: each method waits for the end. */
 public final class ZooKeeperClient implements AutoCloseable {
@@ -41,12 +42,13 @@ public final class ZooKeeperClient implements AutoCloseable {
             ZooKeeper client = new ZooKeeper(connectString, (int) session.toMillis(), event -> {});
             if (!Eventually.holds(session, () -> client.getState().isConnected())) {
                 client.close((int) Duration.ofSeconds(1).toMillis());
-                throw new ClusterException("No ZooKeeper server of " + connectString + " served within "
-                        + session.toSeconds() + " s. Look at /cluster: is a majority running?");
+                throw new ClusterException(Texts.of(
+                        "No ZooKeeper server of {0} served within {1} s. Look at /cluster: is a majority running?",
+                        connectString, session.toSeconds()));
             }
             return new ZooKeeperClient(name, client, recorder);
         } catch (IOException e) {
-            throw new ClusterException("Cannot open a ZooKeeper client to " + connectString, e);
+            throw new ClusterException(Texts.of("Cannot open a ZooKeeper client to {0}", connectString), e);
         }
     }
 

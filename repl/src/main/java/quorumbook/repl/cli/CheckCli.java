@@ -74,12 +74,18 @@ final class CheckCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Places folders = Places.ofThisUser();
         Book book = Quorumbook.book(spec);
+        try (Translator.Scope ignored = book.translator().selectForThread()) {
+            return check(book);
+        }
+    }
+
+    private int check(Book book) throws Exception {
+        Places folders = Places.ofThisUser();
         LessonId id = Exercises.named(exercise, book, spec);
         SubmissionText submission = submission();
         Screen screen = PlainScreen.ofStandardStreams();
-        submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, remark + "\n"));
+        submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
             program.pullImages(book.lab(id).stream(), screen);
@@ -93,21 +99,21 @@ final class CheckCli implements Callable<Integer> {
         long drawn = seed.orElseGet(
                 () -> Submission.draw(book.lab(id).orElseThrow(), submission).orElseGet(System::nanoTime));
         try (SubmissionRunner runner = SubmissionRunner.trusting(program, book)) {
-            screen.busy("starting " + book.lab(id).orElseThrow().cluster().describe());
+            screen.busy(Message.of(
+                    "starting {0}", book.lab(id).orElseThrow().cluster().describe()));
             file.ifPresent(runner::nameFile);
+            runner.translateTranscript(book.translator());
             Examined examined = runner.runOnce(id, submission, drawn);
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());
-            examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, limit + "\n"));
-            try (Translator.Scope ignored = book.translator().selectForThread()) {
-                screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
-                screen.show(Verdicts.result(examined.report()));
-                screen.stream(
-                        Screen.Stream.ERR,
-                        GraderLevel.warning(book, id, submission).translatedText());
-                screen.show(Page.of(Span.faint("seed " + drawn)));
-                results.ifPresent(target -> writeResults(examined.report(), target));
-            }
+            examined.limits().forEach(limit -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", limit)));
+
+            screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
+            screen.show(Verdicts.result(examined.report()));
+            screen.stream(
+                    Screen.Stream.ERR, GraderLevel.warning(book, id, submission).translatedText());
+            screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
+            results.ifPresent(target -> writeResults(examined.report(), target));
             return examined.report().outcome().exitCode();
         }
     }
@@ -130,9 +136,9 @@ final class CheckCli implements Callable<Integer> {
         } catch (NotTextException e) {
             throw Usage.wrong(spec, e.about(name));
         } catch (NoSuchFileException e) {
-            throw Usage.wrong(spec, "There is no file " + name + ".");
+            throw Usage.wrong(spec, Message.of("There is no file {0}.", name));
         } catch (IOException e) {
-            throw Usage.wrong(spec, "Cannot read " + name + " (" + e.getMessage() + ").");
+            throw Usage.wrong(spec, Message.of("Cannot read {0} ({1}).", name, String.valueOf(e.getMessage())));
         }
     }
 }

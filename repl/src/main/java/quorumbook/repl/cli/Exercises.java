@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import quorumbook.labs.Check;
 import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.rubric.Declared;
@@ -43,13 +44,10 @@ final class Exercises {
                 });
         LessonId id = book.syllabus()
                 .find(name)
-                .orElseThrow(() -> Usage.wrong(
-                        spec,
-                        "There is no exercise '" + name + "'. There are "
-                                + all(book).stream().map(LessonId::toString).collect(Collectors.joining(", "))
-                                + "."));
+                .orElseThrow(() ->
+                        Usage.wrong(spec, Message.of("There is no exercise '{0}'. There are {1}.", name, all(book))));
         if (book.lab(id).isEmpty()) {
-            throw Usage.wrong(spec, id + " is a lesson to read; there is nothing to check.");
+            throw Usage.wrong(spec, Message.of("{0} is a lesson to read; there is nothing to check.", id));
         }
         return id;
     }

@@ -306,7 +306,8 @@ final class GradeCli implements Callable<Integer> {
                     + all.standstill().get());
         }
         for (ClassRecords classroom : plan.input().classes()) {
-            screen.show(new GradeRelease(classroom, written.grades(), outputs::translatableChecks)
+            screen.show(new GradeRelease(
+                            classroom, written.grades(), outputs::translatableChecks, outputs::translatableLimits)
                     .release(plan.term(), termOption.toRelease(plan.term())));
         }
         return written.wantsAPerson()

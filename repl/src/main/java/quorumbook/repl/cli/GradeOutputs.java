@@ -29,6 +29,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.LimitNotes;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.VerdictTable;
 import quorumbook.repl.grading.store.Receipt;
@@ -159,8 +160,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         }
         try {
             return store.receipt(result.attempt())
-                    .map(receipt ->
-                            stored(result, receipt.history().flatMap(GradeOutputs::history), receipt.submission()))
+                    .map(receipt -> stored(result, receipt))
                     .orElse(Stored.NOTHING);
         } catch (IOException e) {
             // The verdict can be shown without the receipt.
@@ -168,13 +168,15 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         }
     }
 
-    private Stored stored(AttemptResult result, Optional<History> history, Optional<String> submission) {
+    private Stored stored(AttemptResult result, Receipt receipt) {
+        Optional<History> history = receipt.history().flatMap(GradeOutputs::history);
         return new Stored(
                 history,
-                submission,
+                receipt.submission(),
                 history.filter(any -> !book.translator().isEnglish())
                         .map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
-                        .orElse(Map.of()));
+                        .orElse(Map.of()),
+                note -> LimitNotes.translatable(note, receipt.submission().orElse(""), ReplayCli.limits(receipt)));
     }
 
     /** The result's checks, with templates where its history still gives the same texts. */
@@ -186,6 +188,14 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         return result.checks().stream()
                 .map(check -> translatable.getOrDefault(check, check))
                 .toList();
+    }
+
+    List<String> translatableLimits(AttemptResult result) {
+        return result.limits().isEmpty()
+                ? List.of()
+                : result.limits().stream()
+                        .map(stored(result).translatableLimit())
+                        .toList();
     }
 
     private static Optional<History> history(Path file) {

@@ -31,7 +31,10 @@ import quorumbook.repl.page.Span;
 
 /** Gives a classroom the grades that its learners may see. */
 record GradeRelease(
-        ClassRecords classroom, ClassGrades grades, Function<AttemptResult, List<CheckResult>> translatableChecks) {
+        ClassRecords classroom,
+        ClassGrades grades,
+        Function<AttemptResult, List<CheckResult>> translatableChecks,
+        Function<AttemptResult, List<String>> translatableLimits) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
@@ -107,7 +110,7 @@ record GradeRelease(
         if (scored.result().nothingHandedIn()) {
             notes.add(Feedback.NOTHING_HANDED_IN);
         }
-        scored.result().limits().forEach(limit -> notes.add(sentence(limit)));
+        translatableLimits.apply(scored.result()).forEach(limit -> notes.add(sentence(limit)));
         scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
         notes.addAll(scored.adjustment().notes());
         return new Feedback.GradedExercise(

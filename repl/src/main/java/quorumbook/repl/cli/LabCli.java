@@ -18,6 +18,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.DebugLab;
 import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.Page;
@@ -54,14 +55,21 @@ final class LabCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        Book book = Quorumbook.book(spec);
+        try (Translator.Scope ignored = book.translator().selectForThread()) {
+            return run(book);
+        }
+    }
+
+    private int run(Book book) throws Exception {
         PlainScreen screen = PlainScreen.ofStandardStreams();
         Optional<IdeProject> project = ide.map(this::project);
         if (exercise.isEmpty()) {
-            screen.show(list(Quorumbook.book(spec)));
+            screen.show(list(book));
             return 0;
         }
         Places folders = Places.ofThisUser();
-        Book book = Quorumbook.book(spec);
+
         Lab lab = book.lab(Exercises.named(exercise.get(), book, spec)).orElseThrow();
         try (Program program = Program.begin(folders, runtime.choice())) {
             program.sweep(screen);
@@ -117,7 +125,7 @@ final class LabCli implements Callable<Integer> {
 
     private static Page addresses(Cluster cluster) {
         Page.Writing page = Page.writing();
-        page.line(Span.plain(cluster.spec().describe() + ", as " + cluster.runtime() + ":"));
+        page.line(Span.plain(Message.of("{0}, as {1}:", cluster.spec().describe(), Message.of(cluster.runtime()))));
         if (!cluster.connectString().isEmpty()) {
             page.line(Span.plain("  ZooKeeper  "), Span.code(cluster.connectString()));
         }

@@ -2,6 +2,7 @@ package quorumbook.repl.engine;
 
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.text.Texts;
 
 /**
  * An exception that a snippet ended with.
@@ -16,6 +17,6 @@ public record Failure(String className, Optional<String> message, List<String> s
 
     /** Class and message. */
     public String headline() {
-        return className + message.map(text -> ": " + text).orElse("");
+        return message.map(text -> Texts.of("{0}: {1}", className, text)).orElse(className);
     }
 }

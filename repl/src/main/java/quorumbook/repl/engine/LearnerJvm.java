@@ -240,7 +240,7 @@ final class LearnerJvm implements AutoCloseable {
 
         @Override
         public void event(String sentence) {
-            output.event(Texts.of(sentence));
+            output.event(sentence);
         }
 
         @Override

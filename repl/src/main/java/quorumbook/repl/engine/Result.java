@@ -48,15 +48,32 @@ public sealed interface Result {
 
         @Override
         public List<String> shown() {
-            String what = "|  " + change + " " + kind + " " + name;
-            if (missing.isEmpty()) {
-                return List.of(what);
-            }
-            String use = kind.equals("method")
-                    ? "invoked"
-                    : kind.equals("variable") ? "referenced" : "instantiated or its methods invoked";
-            String until = String.join(", and ", missing) + (missing.size() == 1 ? " is" : " are");
-            return List.of(what + ", however, it cannot be " + use + " until " + until + " declared");
+            String template = switch (change) {
+                case "created" -> "|  created {0} {1}";
+                case "modified" -> "|  modified {0} {1}";
+                default -> "|  replaced {0} {1}";
+            };
+            String what = Texts.of(template, Texts.of(kind), name);
+            return List.of(
+                    missing.isEmpty() ? what : Texts.of(incompleteTemplate(), what, Texts.join(", and ", missing)));
+        }
+
+        private String incompleteTemplate() {
+            boolean one = missing.size() == 1;
+            return switch (kind) {
+                case "method" ->
+                    one
+                            ? "{0}, however, it cannot be invoked until {1} is declared"
+                            : "{0}, however, it cannot be invoked until {1} are declared";
+                case "variable" ->
+                    one
+                            ? "{0}, however, it cannot be referenced until {1} is declared"
+                            : "{0}, however, it cannot be referenced until {1} are declared";
+                default ->
+                    one
+                            ? "{0}, however, it cannot be instantiated or its methods invoked until {1} is declared"
+                            : "{0}, however, it cannot be instantiated or its methods invoked until {1} are declared";
+            };
         }
     }
 

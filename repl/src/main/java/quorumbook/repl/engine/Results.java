@@ -16,6 +16,7 @@ import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.TypeDeclSnippet;
 import jdk.jshell.VarSnippet;
+import quorumbook.labs.text.Texts;
 
 /** What JShell tells of a snippet that it evaluated, as one of our results. */
 final class Results {
@@ -116,12 +117,16 @@ final class Results {
     }
 
     private static String kind(SubKind kind) {
-        return switch (kind) {
-            case METHOD_SUBKIND -> "method";
-            case VAR_DECLARATION_WITH_INITIALIZER_SUBKIND -> "variable";
-            case ANNOTATION_TYPE_SUBKIND -> "annotation interface";
-            default -> kind.name().replace("_SUBKIND", "").toLowerCase(Locale.ROOT);
-        };
+        return Texts.of(
+                switch (kind) {
+                    case METHOD_SUBKIND -> "method";
+                    case VAR_DECLARATION_WITH_INITIALIZER_SUBKIND -> "variable";
+                    case ANNOTATION_TYPE_SUBKIND -> "annotation interface";
+                    case CLASS_SUBKIND -> "class";
+                    case INTERFACE_SUBKIND -> "interface";
+                    case ENUM_SUBKIND -> "enum";
+                    default -> kind.name().replace("_SUBKIND", "").toLowerCase(Locale.ROOT);
+                });
     }
 
     /** What the compiler says about a snippet. */

@@ -13,11 +13,11 @@ final class Shown {
 
     static List<String> failure(Failure failure) {
         List<String> lines = new ArrayList<>();
-        lines.add("|  Exception " + failure.headline());
+        lines.add(Texts.of("|  Exception {0}", failure.headline()));
         stack(lines, failure);
         for (Failure cause = failure; cause.cause().isPresent(); ) {
             cause = cause.cause().get();
-            lines.add("|  Caused by: " + cause.headline());
+            lines.add(Texts.of("|  Caused by: {0}", cause.headline()));
             stack(lines, cause);
         }
         return lines;

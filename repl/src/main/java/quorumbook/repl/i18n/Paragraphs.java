@@ -23,6 +23,7 @@ public final class Paragraphs {
             Pattern.MULTILINE);
 
     private static final Pattern JAVADOC = Pattern.compile("/\\*\\*(?: |\n \\* )(?<text>(?s:.+?))\\s+\\*/");
+    private static final Pattern XML_COMMENT = Pattern.compile("(?<=<!-- ).+?(?= -->)");
     private static final Pattern SENTENCE = Pattern.compile("(?<=[( ])\"(?<text>[A-Za-z]+(?: [^\\s\"\\\\]+){3,})");
 
     private Paragraphs() {}
@@ -99,6 +100,10 @@ public final class Paragraphs {
                 replace.apply(sentence.group("text"))
                         .replaceAll("[\"\\\\]", "\\\\$0")
                         .replace("\n", "\\n")));
+    }
+
+    public static String ofXmlComments(String xml, UnaryOperator<String> replace) {
+        return XML_COMMENT.matcher(xml).replaceAll(found -> Matcher.quoteReplacement(replace.apply(found.group())));
     }
 
     private static String with(Matcher unit, String group, String text) {

@@ -90,22 +90,43 @@ public final class Translator {
             }
             // Chinese has spaces around Latin words only, and a translator cannot know what an argument will be.
             String argument = arguments.get(index);
-            boolean joinsLeft = isHan(template, found.start() - 1) && isHan(argument, 0);
-            boolean joinsRight = isHan(argument, argument.length() - 1) && isHan(template, found.end());
+            boolean joinsLeft = joins(template, found.start() - 1, argument, 0);
+            boolean joinsRight = joins(argument, argument.length() - 1, template, found.end());
             return Matcher.quoteReplacement(
                     (joinsLeft ? "" : found.group(1)) + argument + (joinsRight ? "" : found.group(3)));
         });
+    }
+
+    /** The second of two translated parts of a line, without a space that the first one's last mark includes. */
+    public String after(String first, String second) {
+        boolean isRedundant =
+                !isEnglish() && isMark(first, first.length() - 1) && second.startsWith(" ") && !second.startsWith("  ");
+        return isRedundant ? second.substring(1) : second;
+    }
+
+    /** Whether a single space between these two characters is left out. Several spaces are layout. */
+    private static boolean joins(String left, int last, String right, int first) {
+        return (isHan(left, last) && isHan(right, first)) || (isMark(left, last) && !right.startsWith(" ", first));
+    }
+
+    /** A full-width punctuation mark includes the space after it. */
+    private static boolean isMark(String text, int index) {
+        return index >= 0 && "。：，；、？！".indexOf(text.charAt(index)) >= 0;
     }
 
     private static boolean isHan(String text, int index) {
         return index >= 0 && index < text.length() && Character.isIdeographic(text.charAt(index));
     }
 
-    /** Translates a text that is known to be ours, and keeps the white space around it. */
+    /** Translates a text that is known to be ours, and keeps the white space around it, except one space after a full-width mark. */
     public String lookUp(String english) {
         String key = english.strip();
         String translated = texts.get(key);
-        return translated == null ? english : english.replace(key, translated);
+        if (translated == null) {
+            return english;
+        }
+        String text = english.replace(key, translated);
+        return text.endsWith(" ") && isMark(text, text.length() - 2) ? text.stripTrailing() : text;
     }
 
     public String markdown(String english) {

@@ -114,6 +114,9 @@ public record IdeProject(Path folder) {
         if (name.endsWith(JavaFile.SUFFIX)) {
             return Paragraphs.ofProjectClass(template, Translator.current()::lookUp);
         }
+        if (name.endsWith(".xml")) {
+            return Paragraphs.ofXmlComments(template, Translator.current()::lookUp);
+        }
         return name.endsWith(".md") ? Translator.current().markdown(template) : template;
     }
 

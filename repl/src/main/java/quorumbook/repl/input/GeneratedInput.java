@@ -3,6 +3,7 @@ package quorumbook.repl.input;
 import java.util.List;
 import java.util.stream.LongStream;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 
 /** The lines that {@code echo}, {@code printf} or {@code seq} write into a pipe. */
 final class GeneratedInput {
@@ -32,7 +33,8 @@ final class GeneratedInput {
             return arguments.subList(1, arguments.size());
         }
         if (arguments.size() != 1 || arguments.get(0).contains("%")) {
-            throw new IllegalArgumentException("Here printf takes one text without %, or '%s\\n' and the lines.");
+            throw new IllegalArgumentException(
+                    Texts.of("Here printf takes one text without %, or '%s\\n' and the lines."));
         }
         return arguments.get(0).translateEscapes().lines().toList();
     }

@@ -1,6 +1,9 @@
 package quorumbook.repl.page;
 
 import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.i18n.Translator;
 
 /**
  * A screen for programs that nobody watches: keeps the beginning and the end of what could have been read, whatever comes
@@ -9,6 +12,7 @@ import java.util.Optional;
 public final class BoundedScreen implements Screen {
     private final int kept;
     private final long most;
+    private final Translator translator;
     private final Runnable flooded;
     private final StringBuilder head = new StringBuilder();
     private final StringBuilder tail = new StringBuilder();
@@ -19,8 +23,10 @@ public final class BoundedScreen implements Screen {
     /**
      * @param kept characters kept of the beginning, and as many of the end
      * @param most characters after which {@code flooded} is called, on the thread that brings the next
+     * @param translator for the text that is kept; the limit counts the English, so it is the same in every language
      */
-    public BoundedScreen(int kept, long most, Runnable flooded) {
+    public BoundedScreen(int kept, long most, Translator translator, Runnable flooded) {
+        this.translator = translator;
         this.kept = kept;
         this.most = most;
         this.flooded = flooded;
@@ -31,12 +37,15 @@ public final class BoundedScreen implements Screen {
         if (page.isEmpty()) {
             return;
         }
-        String words = page.plainText();
+        String english = page.plainText();
+        String words = translator.isEnglish() ? english : new PlainText(translator).of(page);
         synchronized (this) {
             char last = tail.isEmpty()
                     ? (head.isEmpty() ? '\n' : head.charAt(head.length() - 1))
                     : tail.charAt(tail.length() - 1);
-            take((last == '\n' ? "" : "\n") + words + "\n");
+            String before = last == '\n' ? "" : "\n";
+            all += before.length() + english.length() + 1;
+            take(before + words + "\n");
         }
         tell();
     }
@@ -44,13 +53,13 @@ public final class BoundedScreen implements Screen {
     @Override
     public void stream(Stream stream, String chunk) {
         synchronized (this) {
-            take(chunk);
+            all += chunk.length();
+            take(translator.value(chunk));
         }
         tell();
     }
 
     private void take(String words) {
-        all += words.length();
         int first = Math.min(words.length(), kept - head.length());
         head.append(words, 0, first);
         String rest = words.substring(first);
@@ -105,6 +114,8 @@ public final class BoundedScreen implements Screen {
         int over = Math.max(0, tail.length() - kept);
         String end = tail.substring(over);
         long missing = dropped + over;
-        return missing == 0 ? head + end : head + "\n… " + missing + " characters left out …\n" + end;
+        return missing == 0
+                ? head + end
+                : head + translator.text(Texts.of("\n… {0} characters left out …\n", missing)) + end;
     }
 }

@@ -89,7 +89,7 @@ public final class Sandbox {
     public List<String> limits() {
         Set<Limit> all = new TreeSet<>(ground.limits());
         all.addAll(seen);
-        return all.stream().map(limit -> limit + " (" + limit.words() + ")").toList();
+        return all.stream().map(Limit::note).toList();
     }
 
     /** Passes on so many characters and drops the rest. */

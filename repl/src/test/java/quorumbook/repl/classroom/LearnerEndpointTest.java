@@ -31,6 +31,7 @@ import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.tls.Pin;
 import quorumbook.repl.net.tls.PinnedTrust;
@@ -233,5 +234,22 @@ class LearnerEndpointTest {
         assertThat(teacher.invitation().joinCode()).isEqualTo("a1b0cz");
         assertThat(teacher.page()).hasPath("/made-up-page-token/");
         assertThat(teacher.warnings).singleElement().asString().contains("last time it was 192.0.2.7/");
+    }
+
+    @Test
+    void aRefusalKeepsItsTemplateAndIsPlainTextForAnEarlierWorkbook() throws Exception {
+        String token = Secrets.create();
+        ClassroomClient ana = new ClassroomClient(teacher.invitation(), token);
+        ana.join("Ana");
+        String large = "x".repeat(Limits.SUBMISSION_BYTES + 1);
+        Translator chinese =
+                new Translator("zh", Map.of("It is larger than the limit of {0} KiB.", "超过 {0} KiB。"), Map.of());
+
+        assertThatThrownBy(() -> ana.handIn(TREE, large))
+                .extracting(refusal -> chinese.text(refusal.getMessage()))
+                .isEqualTo("超过 256 KiB。");
+        assertThat(send("PUT", Endpoints.SUBMISSIONS + TREE, token, HttpRequest.BodyPublishers.ofString(large))
+                        .body())
+                .isEqualTo("It is larger than the limit of 256 KiB.");
     }
 }

@@ -373,7 +373,7 @@ class TermGradingTest {
                     .write(store.settle(judge(input.intakes().learners(), group, store)), List.of());
         }
         for (ClassRecords each : input.classes()) {
-            said = new GradeRelease(each, written.grades(), AttemptResult::checks)
+            said = new GradeRelease(each, written.grades(), AttemptResult::checks, AttemptResult::limits)
                     .release(term, term.assignments())
                     .plainText();
         }

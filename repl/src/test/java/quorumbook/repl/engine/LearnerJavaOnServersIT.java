@@ -14,6 +14,7 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Reach;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.tools.LiveCluster;
 
 /** What is preloaded, on real servers. */
@@ -53,6 +54,9 @@ final class LearnerJavaOnServersIT {
                             Duration.ofSeconds(10), () -> !heard.events().isEmpty()))
                     .isTrue();
             assertThat(heard.events()).containsExactly("watch fired: NodeDataChanged /made");
+            assertThat(Texts.sourceOf(heard.events().element()))
+                    .map(Texts.Source::template)
+                    .contains("watch fired: {0} {1}");
 
             assertThat(java.evaluate("System.exit(0);").succeeded()).isFalse();
             assertThat(shown("String again = make(\"/again\", CreateMode.PERSISTENT);"))

@@ -121,4 +121,24 @@ class TranslatorTest {
         assertThatThrownBy(() -> languages.load("fr"))
                 .hasMessage("There is no language 'fr'. The languages are en, zh.");
     }
+
+    @Test
+    void oneSpaceAfterAFullWidthMarkIsLeftOutAndLayoutStays() {
+        Translator marks = new Translator("zh", Map.of("Locked in:", "已锁定：", "It ended.", "已结束。"), Map.of());
+
+        assertThat(marks.text("Locked in: ")).isEqualTo("已锁定：");
+        assertThat(marks.text("Locked in:  ")).isEqualTo("已锁定：  ");
+        assertThat(marks.text(Texts.of("{0} {1}", "It ended.", "/reset"))).isEqualTo("已结束。/reset");
+        assertThat(marks.text(Texts.of("{0}  {1}", "It ended.", "id"))).isEqualTo("已结束。  id");
+        try (Translator.Scope ignored = marks.selectForThread()) {
+            Page page = Page.of(Span.plain("It ended."), Span.plain(" "), Span.code("/hint"));
+            assertThat(new PageWriter(Look.plain()).text(page, 80)).isEqualTo("已结束。/hint\n");
+        }
+    }
+
+    @Test
+    void onlyTheCommentsOfAPomAreTranslated() {
+        assertThat(Paragraphs.ofXmlComments("<!-- open --><a>open</a>", chinese::lookUp))
+                .isEqualTo("<!-- 打开 --><a>open</a>");
+    }
 }

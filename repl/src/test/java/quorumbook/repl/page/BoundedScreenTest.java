@@ -2,13 +2,15 @@ package quorumbook.repl.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Screen.Stream;
 
 class BoundedScreenTest {
     private final AtomicInteger floods = new AtomicInteger();
-    private final BoundedScreen screen = new BoundedScreen(10, 100, floods::incrementAndGet);
+    private final BoundedScreen screen = new BoundedScreen(10, 100, Translator.ENGLISH, floods::incrementAndGet);
 
     @Test
     void keepsAllOfWhatIsShort() {
@@ -40,6 +42,18 @@ class BoundedScreenTest {
         screen.stream(Stream.OUT, "x".repeat(101));
         screen.stream(Stream.OUT, "x");
 
+        assertThat(floods).hasValue(1);
+    }
+
+    @Test
+    void keepsTheTranslationAndCountsTheEnglish() {
+        Translator chinese = new Translator("zh", Map.of("no leader", "无"), Map.of());
+        BoundedScreen translated = new BoundedScreen(10, 18, chinese, floods::incrementAndGet);
+
+        translated.show(Page.of(Span.plain("no leader")));
+        translated.stream(Stream.ERR, "no leader");
+
+        assertThat(translated.text()).isEqualTo("无\n无");
         assertThat(floods).hasValue(1);
     }
 }

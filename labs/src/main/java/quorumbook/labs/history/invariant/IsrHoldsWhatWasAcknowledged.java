@@ -8,6 +8,7 @@ import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
+import quorumbook.labs.text.Texts;
 
 /**
  * Whenever a partition is looked at, each of its in-sync replicas has every record that was acknowledged with {@code
@@ -47,9 +48,10 @@ public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements In
                 compared++;
                 if (replica.logEnd().getAsLong() <= offset) {
                     return new Judgement.Broken(
-                            "offset " + offset + " of " + partition(seen) + " on every in-sync replica",
-                            "broker " + replica.broker() + " is in sync and its log ends at "
-                                    + replica.logEnd().getAsLong(),
+                            Texts.of("offset {0} of {1} on every in-sync replica", offset, partition(seen)),
+                            Texts.of(
+                                    "broker {0} is in sync and its log ends at {1}",
+                                    replica.broker(), replica.logEnd().getAsLong()),
                             List.of(last.get().ended(), index));
                 }
             }
@@ -58,7 +60,7 @@ public record IsrHoldsWhatWasAcknowledged(String topic, int least) implements In
         return enough(least)
                 .doubt(enough)
                 .orElseGet(() -> new Judgement.Holds(
-                        enough + " log ends of in-sync replicas, each beyond what had been acknowledged"));
+                        Texts.of("{0} log ends of in-sync replicas, each beyond what had been acknowledged", enough)));
     }
 
     /** The one with the greatest offset that had been acknowledged when the look began. */

@@ -12,6 +12,7 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Request;
+import quorumbook.labs.text.Texts;
 
 /**
  * Each persistent znode at or below {@code root} is, when it is last looked at, as some write left it that no acknowledged
@@ -32,7 +33,7 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
     public Judgement look(History history) {
         Optional<Sight> sight = Sight.last(history, root);
         if (sight.isEmpty()) {
-            return new Judgement.CannotTell("nobody looked at " + root + " afterwards");
+            return new Judgement.CannotTell(Texts.of("nobody looked at {0} afterwards", root));
         }
         Map<String, List<Operation>> writes = new TreeMap<>();
         Operations.of(history).all().stream()
@@ -59,19 +60,20 @@ public record NoAcknowledgedWriteLost(String root, int least) implements Invaria
                             .anyMatch(write -> left(write).equals(found));
             if (!explained) {
                 Operation last = settled.get(settled.size() - 1);
-                lost.add(last.request() + " was acknowledged, found: "
-                        + found.map(data -> "'" + data + "'").orElse("no such znode"));
+                lost.add(Texts.of(
+                        "{0} was acknowledged, found: {1}",
+                        last.request(), found.map(data -> "'" + data + "'").orElse("no such znode")));
                 where.addAll(List.of(last.ended(), sight.index()));
             }
         }
         if (!lost.isEmpty()) {
-            return new Judgement.Broken("every acknowledged write below " + root, Enough.some(lost), where);
+            return new Judgement.Broken(Texts.of("every acknowledged write below {0}", root), Enough.some(lost), where);
         }
         int seen = acknowledged;
         return enough(least)
                 .doubt(seen)
-                .orElseGet(
-                        () -> new Judgement.Holds("all " + seen + " acknowledged writes below " + root + " are there"));
+                .orElseGet(() ->
+                        new Judgement.Holds(Texts.of("all {0} acknowledged writes below {1} are there", seen, root)));
     }
 
     /** What the znode holds after the write; empty: there is none. */

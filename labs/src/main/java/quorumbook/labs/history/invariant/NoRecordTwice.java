@@ -10,6 +10,7 @@ import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.invariant.SentRecords.Content;
+import quorumbook.labs.text.Texts;
 
 /**
  * No record is in the topic more often than it was sent; one whose sending was refused is not there at all.
@@ -29,7 +30,7 @@ public record NoRecordTwice(String topic, int least) implements Invariant {
     public Judgement look(History history) {
         Optional<SentRecords> looked = SentRecords.of(history, topic);
         if (looked.isEmpty()) {
-            return new Judgement.CannotTell("nobody read " + topic + " afterwards");
+            return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
         Map<Content, List<Operation>> sent = new LinkedHashMap<>();
         looked.get()
@@ -50,20 +51,23 @@ public record NoRecordTwice(String topic, int least) implements Invariant {
                     each.getValue().stream().filter(Operation::mayHaveHappened).count();
             checked += found > 0 && each.getValue().stream().anyMatch(Operation::isOk) ? 1 : 0;
             if (found > allowed) {
-                tooOften.add(found + " times, sent " + allowed + ": "
-                        + each.getValue().get(0).request());
+                tooOften.add(Texts.of(
+                        "{0} times, sent {1}: {2}",
+                        found, allowed, each.getValue().get(0).request()));
                 each.getValue().forEach(send -> where.add(send.invoked()));
             }
         }
         if (!tooOften.isEmpty()) {
             where.add(records.index());
             return new Judgement.Broken(
-                    "no record more often than it was sent", tooOften.size() + " are: " + Enough.some(tooOften), where);
+                    "no record more often than it was sent",
+                    Texts.of("{0} are: {1}", tooOften.size(), Enough.some(tooOften)),
+                    where);
         }
         int seen = checked;
         return enough(least)
                 .doubt(seen)
-                .orElseGet(() ->
-                        new Judgement.Holds("none of " + seen + " records is in " + topic + " more often than sent"));
+                .orElseGet(() -> new Judgement.Holds(
+                        Texts.of("none of {0} records is in {1} more often than sent", seen, topic)));
     }
 }

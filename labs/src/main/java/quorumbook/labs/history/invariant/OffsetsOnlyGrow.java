@@ -7,6 +7,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.text.Texts;
 
 /**
  * No offset of that topic goes back: neither a high watermark, nor a committed offset, nor what a consumer is given.
@@ -41,13 +42,15 @@ public record OffsetsOnlyGrow(String topic, int least) implements Invariant {
             long before = ((Event.OffsetSeen) events.get(earlier)).offset();
             if (now.offset() < before) {
                 return new Judgement.Broken(
-                        "no offset below " + before + " after that",
-                        now.whose() + " in " + now.partition() + " went back to " + now.offset(),
+                        Texts.of("no offset below {0} after that", before),
+                        Texts.of("{0} in {1} went back to {2}", now.whose(), now.partition(), now.offset()),
                         List.of(earlier, index));
             }
         }
         int seen = compared;
-        return enough(least).doubt(seen).orElseGet(() -> new Judgement.Holds(seen + " offsets, none went back"));
+        return enough(least)
+                .doubt(seen)
+                .orElseGet(() -> new Judgement.Holds(Texts.of("{0} offsets, none went back", seen)));
     }
 
     private boolean isOfTopic(String partition) {

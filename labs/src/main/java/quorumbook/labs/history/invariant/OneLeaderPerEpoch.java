@@ -8,6 +8,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.text.Texts;
 
 /**
  * In each epoch one server at most says that it leads.
@@ -38,13 +39,14 @@ public record OneLeaderPerEpoch(String office, int least) implements Invariant {
             Event.Led first = (Event.Led) events.get(earlier);
             if (!first.server().equals(led.server())) {
                 return new Judgement.Broken(
-                        "one leader in epoch " + led.epoch(),
-                        first.server() + " and " + led.server() + " both led in it",
+                        Texts.of("one leader in epoch {0}", led.epoch()),
+                        Texts.of("{0} and {1} both led in it", first.server(), led.server()),
                         List.of(earlier, index));
             }
         }
         return enough(least)
                 .doubt(firstOf.size())
-                .orElseGet(() -> new Judgement.Holds("one leader in each of the epochs " + firstOf.keySet()));
+                .orElseGet(() -> new Judgement.Holds(
+                        Texts.of("one leader in each of the epochs {0}", String.valueOf(firstOf.keySet()))));
     }
 }

@@ -13,6 +13,7 @@ import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.invariant.SentRecords.Content;
+import quorumbook.labs.text.Texts;
 
 /**
  * Within a partition, what one producer sent first comes first. Records of equal content are left out: nobody can tell them
@@ -38,7 +39,7 @@ public record RecordsInOrder(String topic, int least) implements Invariant {
     public Judgement look(History history) {
         Optional<SentRecords> looked = SentRecords.of(history, topic);
         if (looked.isEmpty()) {
-            return new Judgement.CannotTell("nobody read " + topic + " afterwards");
+            return new Judgement.CannotTell(Texts.of("nobody read {0} afterwards", topic));
         }
         Map<Content, Event.LogEntry> first = new HashMap<>();
         looked.get().log().entries().forEach(entry -> first.putIfAbsent(Content.of(entry), entry));
@@ -60,21 +61,24 @@ public record RecordsInOrder(String topic, int least) implements Invariant {
             boolean isFirst = !send.isOk() || acknowledged.add(lane);
             compared += isFirst ? 0 : 1;
             if (before != null && before.offset() > placed.offset()) {
-                swapped.add(before.send().request() + " at " + before.offset() + ", then " + send.request() + " at "
-                        + placed.offset());
+                swapped.add(Texts.of(
+                        "{0} at {1}, then {2} at {3}",
+                        before.send().request(), before.offset(), send.request(), placed.offset()));
                 where.addAll(List.of(before.send().invoked(), send.invoked()));
             }
         }
         if (!swapped.isEmpty()) {
             where.add(looked.get().index());
             return new Judgement.Broken(
-                    "the order in which each producer sent", "sent in this order: " + Enough.some(swapped), where);
+                    "the order in which each producer sent",
+                    Texts.of("sent in this order: {0}", Enough.some(swapped)),
+                    where);
         }
         int seen = compared;
         return enough(least)
                 .doubt(seen)
                 .orElseGet(() -> new Judgement.Holds(
-                        seen + " records lie in " + topic + " behind those that were sent before them"));
+                        Texts.of("{0} records lie in {1} behind those that were sent before them", seen, topic)));
     }
 
     private static Set<Content> ambiguous(List<Operation> sends) {

@@ -9,6 +9,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.text.Texts;
 
 /**
  * Another invariant, of nothing but what began after something was last noted: an attempt that is tried again is not judged
@@ -26,7 +27,7 @@ public record Since(String noted, Invariant invariant) implements Invariant {
     public Judgement judge(History history) {
         OptionalInt from = history.lastNoted(noted);
         if (from.isEmpty()) {
-            return new Judgement.CannotTell("'" + noted + "' was never noted");
+            return new Judgement.CannotTell(Texts.of("'{0}' was never noted", noted));
         }
         List<Integer> kept = kept(history.events(), from.getAsInt());
         History since = new History(

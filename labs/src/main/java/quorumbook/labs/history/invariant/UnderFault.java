@@ -8,6 +8,7 @@ import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
+import quorumbook.labs.text.Texts;
 
 /**
  * Another invariant, for which it counts only if enough was acknowledged while a fault lasted.
@@ -21,7 +22,7 @@ public record UnderFault(String fault, int least, Invariant invariant) implement
     }
 
     private static Enough enough(String fault, int least) {
-        return new Enough(least, "operations acknowledged under the fault '" + fault + "'");
+        return new Enough(least, Texts.of("operations acknowledged under the fault '{0}'", fault));
     }
 
     @Override
@@ -34,7 +35,7 @@ public record UnderFault(String fault, int least, Invariant invariant) implement
                 .filter(span -> span.fault().equals(fault))
                 .toList();
         if (spans.isEmpty()) {
-            return new Judgement.CannotTell("the fault '" + fault + "' was never there");
+            return new Judgement.CannotTell(Texts.of("the fault '{0}' was never there", fault));
         }
         List<Operation> acknowledged = Operations.of(history)
                 .where(operation -> operation.isOk() && spans.stream().anyMatch(span -> span.covers(operation)));

@@ -8,6 +8,7 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Operation;
 import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Position;
+import quorumbook.labs.text.Texts;
 
 /**
  * A write that began after another had been acknowledged has the greater zxid, and no client is ever answered from an
@@ -39,15 +40,15 @@ public record ZxidOnlyGrows(int least) implements Invariant {
             int order = compare(newest.get(), later);
             if (order > 0 || order == 0 && later.request().writesTree()) {
                 return new Judgement.Broken(
-                        "a greater zxid than " + show(newest.get()),
-                        later.request() + " began after that and has " + show(later),
+                        Texts.of("a greater zxid than {0}", show(newest.get())),
+                        Texts.of("{0} began after that and has {1}", later.request(), show(later)),
                         List.of(newest.get().ended(), later.ended()));
             }
         }
         int seen = compared;
         return enough(least)
                 .doubt(seen)
-                .orElseGet(() -> new Judgement.Holds(seen + " zxids, each as great as it must be"));
+                .orElseGet(() -> new Judgement.Holds(Texts.of("{0} zxids, each as great as it must be", seen)));
     }
 
     /** Of all that had ended before it began, and bind it: every write, and what its own client has seen. */

@@ -85,7 +85,7 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
                         roles(seen),
                         voters,
                         members.voters().size())
-                : roles(seen) + ".";
+                : Message.of("{0}.", roles(seen));
     }
 
     private static String roles(Observation seen) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.Language;
 
 /** Every prompt command, with where it may run. A {@link CommandHandler} runs it; {@code help/NAME.md} may say more. */
@@ -92,10 +93,10 @@ public enum Command {
     enum Group {
         READING("Getting around"),
         SOLVING("Solving an exercise"),
-        SERVERS("Servers"),
+        SERVERS(Texts.of("Servers")),
         CODE("Your code"),
         HANDING_IN("Progress, handing in and your class"),
-        SETTINGS("Settings");
+        SETTINGS(Texts.of("Settings"));
 
         private final String title;
 

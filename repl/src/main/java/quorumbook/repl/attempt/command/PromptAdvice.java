@@ -38,6 +38,7 @@ public final class PromptAdvice {
                 ? Stream.of(markdown.split("(?<=[.?!])\\s+|(?<=[。？！])", -1))
                         .filter(sentence -> !needsPrompt(sentence))
                         .collect(Collectors.joining(" "))
+                        .replaceAll("(?<=[。？！]) ", "")
                 : markdown;
     }
 

@@ -92,8 +92,9 @@ public final class ZkServerScript {
         }
         throw new IllegalArgumentException(
                 line.servers().size() > 1
-                        ? "zkServer.sh %1$s takes one server. For several, type /%1$s %2$s %3$s"
-                                .formatted(line.action(), servers.get(0), servers.get(1))
+                        ? Texts.of(
+                                "zkServer.sh {0} takes one server. For several, type /{0} {1} {2}",
+                                line.action(), servers.get(0), servers.get(1))
                         : Texts.of(
                                 "Which server? There are {0}. For example: zkServer.sh {1} zk1",
                                 ZkServerNames.list(all), line.action()));

@@ -22,6 +22,7 @@ import quorumbook.repl.classroom.protocol.JoinRequest;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.ProgressUpdate;
+import quorumbook.repl.classroom.protocol.Refusal;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
@@ -128,6 +129,7 @@ public final class ClassroomClient {
             String method, String path, String secret, byte[] body, Duration timeout) {
         HttpRequest request = HttpRequest.newBuilder(invitation.uri(path))
                 .header("Authorization", "Bearer " + secret)
+                .header("Accept", Refusal.MEDIA_TYPE)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                 .timeout(timeout)
                 .build();
@@ -146,7 +148,7 @@ public final class ClassroomClient {
         try {
             HttpResponse<byte[]> response = pending.get();
             if (response.statusCode() != 200) {
-                String reason = SafeText.line(new String(response.body(), UTF_8), Limits.MESSAGE_LENGTH);
+                String reason = SafeText.line(reason(response), Limits.MESSAGE_LENGTH);
                 throw new RefusedException(
                         response.statusCode(),
                         reason.isBlank()
@@ -159,5 +161,12 @@ public final class ClassroomClient {
         } finally {
             pending.cancel(true);
         }
+    }
+
+    /** An earlier release answers with plain text. */
+    private static String reason(HttpResponse<byte[]> refusal) throws IOException {
+        return refusal.headers().firstValue("Content-Type").orElse("").startsWith(Refusal.MEDIA_TYPE)
+                ? Json.decode(refusal.body(), Refusal.class).reason()
+                : new String(refusal.body(), UTF_8);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.HelpRequest;
@@ -161,7 +162,7 @@ public final class Room {
         if (byTokenHash.size() >= Limits.LEARNERS) {
             throw new RefusedException(
                     RefusedException.FULL,
-                    "The class is full: it has " + Limits.LEARNERS + " learners. Tell your teacher.");
+                    Texts.of("The class is full: it has {0} learners. Tell your teacher.", Limits.LEARNERS));
         }
         Learner learner = Learner.joined(newIdentity(name(request), tokenHash), clock.instant());
         Path file = folder.learners().resolve(learner.identity().id() + ".json");

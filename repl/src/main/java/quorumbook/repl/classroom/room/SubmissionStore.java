@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
@@ -44,9 +45,9 @@ record SubmissionStore(ClassFolder folder) {
         if (bytes > Limits.STORED_BYTES_PER_LEARNER) {
             throw new RefusedException(
                     RefusedException.TOO_LARGE,
-                    "Your versions exceed " + Limits.STORED_BYTES_PER_LEARNER / (1024 * 1024)
-                            + " MiB, so the one before"
-                            + " stays. Ask your teacher to remove your earlier versions, then hand in again.");
+                    Texts.of(
+                            "Your versions exceed {0} MiB, so the one before stays. Ask your teacher to remove your earlier versions, then hand in again.",
+                            Limits.STORED_BYTES_PER_LEARNER / (1024 * 1024)));
         }
     }
 

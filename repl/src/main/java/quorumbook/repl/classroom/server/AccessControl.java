@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.room.Member;
@@ -38,8 +39,9 @@ final class AccessControl {
         if (!attempts.tryTake()) {
             throw new RefusedException(
                     RefusedException.TOO_MANY_REQUESTS,
-                    "More than " + Limits.WRONG_JOINS_PER_MINUTE
-                            + " wrong invitations in a minute came from your address.");
+                    Texts.of(
+                            "More than {0} wrong invitations in a minute came from your address.",
+                            Limits.WRONG_JOINS_PER_MINUTE));
         }
         if (!Secrets.matches(joinCode, code)) {
             throw new RefusedException(
@@ -61,8 +63,9 @@ final class AccessControl {
         if (!requests.tryTake()) {
             throw new RefusedException(
                     RefusedException.TOO_MANY_REQUESTS,
-                    "The class takes " + Limits.REQUESTS_PER_SECOND
-                            + " requests a second from a learner, and got more.");
+                    Texts.of(
+                            "The class takes {0} requests a second from a learner, and got more.",
+                            Limits.REQUESTS_PER_SECOND));
         }
         return member;
     }

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.util.Objects;
 import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Endpoints;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.JoinRequest;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.ProgressUpdate;
+import quorumbook.repl.classroom.protocol.Refusal;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.classroom.room.Announcements;
@@ -86,8 +88,9 @@ record LearnerEndpoint(
         } catch (IOException e) {
             throw new RefusedException(
                     RefusedException.INVALID,
-                    "The class cannot read this request: " + e.getMessage()
-                            + ". Use your teacher's version of Quorumbook.");
+                    Texts.of(
+                            "The class cannot read this request: {0}. Use your teacher's version of Quorumbook.",
+                            e.getMessage()));
         }
     }
 
@@ -102,7 +105,7 @@ record LearnerEndpoint(
         }
         if (body.length > limit) {
             throw new RefusedException(
-                    RefusedException.TOO_LARGE, "It is larger than the limit of " + limit / 1024 + " KiB.");
+                    RefusedException.TOO_LARGE, Texts.of("It is larger than the limit of {0} KiB.", limit / 1024));
         }
         return body;
     }
@@ -116,10 +119,12 @@ record LearnerEndpoint(
     }
 
     private static void refuse(Context request, RefusedException refusal) {
-        respond(
-                request.status(refusal.status()),
-                "text/plain; charset=utf-8",
-                refusal.reason().getBytes(UTF_8));
+        request.status(refusal.status());
+        if (Refusal.MEDIA_TYPE.equals(request.header("Accept"))) {
+            respond(request, Refusal.MEDIA_TYPE, Json.encode(new Refusal(refusal.reason())));
+        } else {
+            respond(request, "text/plain; charset=utf-8", refusal.reason().getBytes(UTF_8));
+        }
     }
 
     private static void respond(Context request, Record message) {

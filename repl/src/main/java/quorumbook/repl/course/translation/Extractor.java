@@ -18,6 +18,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Verb;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Difficulty;
@@ -42,21 +43,24 @@ public final class Extractor {
             new Area("attempt", REPL + "attempt/.*"),
             new Area("workbook", REPL + "(PromptLauncher|workbook/|page/|cli/terminal/|file/|i18n/Languages).*"),
             new Area("help", "repl/src/main/resources/.*/help/.*"),
-            new Area(
-                    "java-and-tools",
-                    REPL + "(engine/(?!Preload|LearnerRehearsal)|input/).*|.*/agent/GivenZooKeeper\\.java"),
+            new Area("java-and-tools", REPL + "(engine/(?!Preload|LearnerRehearsal)|input/).*|.*/agent/Notice\\.java"),
             new Area(
                     "classroom",
-                    REPL + "classroom/(learner/|protocol/|room/Room\\.|server/(AccessControl|LearnerEndpoint)).*"),
-            new Area("ide", REPL + "cli/IdeCli\\.java|repl/src/main/resources/.*/ide/[A-Z]\\w+\\.txt"),
+                    REPL
+                            + "classroom/(learner/|protocol/|room/(Room|SubmissionStore)\\.|server/(AccessControl|LearnerEndpoint)).*"),
+            new Area(
+                    "ide",
+                    REPL
+                            + "cli/(IdeCli|CheckCli|LabCli|Exercises)\\.java|repl/src/main/resources/.*/ide/([A-Z]\\w+|pom)\\.txt"),
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|Plain)|rubric/(Score|Formula)|term/(Deadlines|HandIns|Overrides))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|Plain)|run/LimitNotes|result/AttemptResult|rubric/(Score|Formula)|term/(Deadlines|HandIns|Overrides))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",
-                    LABS + "(cluster/(?!config)|fault/|observe/|await/|workload/).*|" + REPL + "runtime/.*"));
+                    LABS + "(cluster/(?!config)|cell/Limit\\.|fault/|observe/|await/|workload/).*|" + REPL
+                            + "runtime/.*"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");
@@ -147,7 +151,8 @@ public final class Extractor {
                                 Condition.values(),
                                 Role.values(),
                                 RuntimeChoice.values(),
-                                Event.CallEnd.values())
+                                Event.CallEnd.values(),
+                                Trial.End.values())
                         .flatMap(Stream::of)
                         .map(Extractor::word)
                         .toList());
@@ -170,6 +175,8 @@ public final class Extractor {
             for (Path file : ending(files, ".txt")) {
                 if (file.endsWith("README.txt")) {
                     Paragraphs.ofMarkdown(Files.readString(file), collector(area.name(), ""));
+                } else if (file.endsWith("pom.txt")) {
+                    Paragraphs.ofXmlComments(Files.readString(file), collector(area.name(), "a comment in pom.xml"));
                 } else {
                     Paragraphs.ofProjectClass(Files.readString(file), collector(area.name(), "keep each @name@"));
                 }
@@ -206,7 +213,7 @@ public final class Extractor {
 
     private void add(String catalogue, List<SourceText> texts) {
         for (SourceText text : texts) {
-            if (text.hasWords() && seen.add(Map.entry(text.english(), text.isAnswer()))) {
+            if (text.needsTranslation() && seen.add(Map.entry(text.english(), text.isAnswer()))) {
                 catalogues.computeIfAbsent(catalogue, any -> new ArrayList<>()).add(text);
             }
         }

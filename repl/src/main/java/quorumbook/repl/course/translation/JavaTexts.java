@@ -39,12 +39,13 @@ import org.jspecify.annotations.Nullable;
  * phase names are plain literals in the authors' API, so no marker could find them.
  */
 final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
-    private static final Pattern TAKES_TEXT =
-            Pattern.compile("(Message|Texts|Sentence)\\.of|Span\\.(?!code)\\w+|(.*\\.)?(table|actual|expected|busy)");
+    private static final Pattern TAKES_TEXT = Pattern.compile(
+            "(Message|Texts|Sentence)\\.of|Texts\\.join(ing)?|Span\\.(?!code)\\w+|(.*\\.)?(table|actual|expected|busy)");
     private static final Pattern TAKES_NO_TEXT = Pattern.compile(
-            "(Pattern|Note|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|AssertionError|String\\.format"
+            "(Pattern|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|AssertionError|String\\.format"
                     + "|.*\\.(matches|replace|replaceAll|replaceFirst|split|equals|contains|startsWith|endsWith|indexOf|append|warn|debug)");
-    private static final Pattern PHRASE = Pattern.compile("(?:^|[ (])[A-Za-z][a-z']+[,.:;?!)]*(?: |$)");
+    private static final Pattern NAMES_A_NOTE = Pattern.compile("Note(\\.\\w+|<>)|Measurement\\.note");
+    private static final Pattern PHRASE = Pattern.compile("(?:^|[ (])[A-Za-z][a-z']+[,.:;?!)]*(?: |$)| <[a-z]+>$");
     private static final Pattern CODE = Pattern.compile(
             "(?s)(zk |kafka-|import |void (?!.* and )|-|//).*(?<![a-z]\\.)|/\\w+( (\\{\\d}|--\\S+|[A-Z\\[]\\S*))*|.*(\\\\[sdwb]|%[sd]|\\);).*");
     private static final Pattern REGEX = Pattern.compile("\\(\\?[:i=!<]|(?:^| )\\.\\*(?: |$)|\\\\[S(.]|: \\+\\w");
@@ -131,7 +132,13 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 value = value.getParentPath();
             }
             if (isText(text, value)) {
-                texts.add(new SourceText(text, false, note(literal, value.getParentPath())));
+                // Note.of appends a subject to such a name.
+                boolean takesSubject = text.endsWith(" ")
+                        && NAMES_A_NOTE
+                                .matcher(callee(value.getParentPath().getLeaf()))
+                                .matches();
+                texts.add(new SourceText(
+                        takesSubject ? text + "{0}" : text, false, note(literal, value.getParentPath())));
             }
             addAnswerWords(text, value);
         }
@@ -164,7 +171,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
         return text.contains(" ")
                 && PHRASE.matcher(text).find()
-                && !CODE.matcher(text).matches();
+                && !CODE.matcher(text.stripTrailing()).matches();
     }
 
     private static boolean isFirstArgument(TreePath value) {

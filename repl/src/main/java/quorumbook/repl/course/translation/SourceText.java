@@ -11,11 +11,15 @@ public record SourceText(String english, boolean isAnswer, String note) {
     private static final Pattern NO_PROSE = Pattern.compile("`[^`]*`|\\$\\{[\\w-]+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
 
+    /** A template without words, whose full stop or semicolon differs by language. */
+    private static final Pattern PUNCTUATED = Pattern.compile("(\\{\\d} ?)*[.;]( ?\\{\\d})*");
+
     public SourceText {
         english = english.strip();
     }
 
-    boolean hasWords() {
-        return WORD.matcher(NO_PROSE.matcher(english).replaceAll("")).find();
+    boolean needsTranslation() {
+        return PUNCTUATED.matcher(english).matches()
+                || WORD.matcher(NO_PROSE.matcher(english).replaceAll("")).find();
     }
 }

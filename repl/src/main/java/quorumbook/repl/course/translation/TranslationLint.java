@@ -28,9 +28,14 @@ final class TranslationLint {
                 .matcher(english)
                 .results()
                 .map(MatchResult::group)
-                .filter(code -> !translation.contains(code))
+                .filter(code -> !withoutParameters(translation).contains(withoutParameters(code)))
                 .findFirst()
                 .map("The translation must contain %s."::formatted);
+    }
+
+    /** What the learner fills in, as in {@code /predict leader <a server>}, may be translated. */
+    private static String withoutParameters(String text) {
+        return text.replaceAll(" <[\\p{L} ]+>", " <>");
     }
 
     private static long bars(String row) {

@@ -3,6 +3,7 @@ package quorumbook.repl.engine.jvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import quorumbook.agent.Channel;
 import quorumbook.agent.Frame;
@@ -10,8 +11,10 @@ import quorumbook.agent.FrameInput;
 import quorumbook.agent.FrameOutput;
 import quorumbook.agent.InstanceResult;
 import quorumbook.agent.LogBatch;
+import quorumbook.agent.Notice;
 import quorumbook.labs.cell.Cell;
 import quorumbook.labs.cell.Limit;
+import quorumbook.labs.text.Texts;
 
 /** Hears what a JVM says, frame by frame, and hands each to whom it concerns; keeps its last words. */
 final class Hearing {
@@ -88,13 +91,27 @@ final class Hearing {
             case REPLY -> exchange.replied(frame.payload());
             case OUT -> listener.out(out.decode(frame.payload()));
             case ERR -> listener.err(err.decode(frame.payload()));
-            case EVENT -> listener.event(new String(frame.payload(), StandardCharsets.UTF_8));
+            case EVENT -> notice(new String(frame.payload(), StandardCharsets.UTF_8));
             case REPORT -> allowance.mayGoOn(attendant.report(frame.payload()), Limit.OUTPUT);
             case ASK -> allowance.mayGoOn(attendant.question(), Limit.OUTPUT);
             case RESULT -> listener.result(InstanceResult.read(frame.payload()));
             case LOG -> listener.log(LogBatch.read(frame.payload()));
             case LEAVING -> leave();
             default -> throw new IOException("not for a workbook: " + frame.channel());
+        }
+    }
+
+    /** The template never comes from the frame, where a submission could repeat a placeholder until our memory is full. */
+    private void notice(String payload) {
+        List<String> fields = List.of(payload.split(Notice.SEPARATOR, Notice.MAX_ARGUMENTS + 1));
+        Optional<Notice> notice = Notice.named(fields.get(0));
+        String text = notice.map(known ->
+                        Texts.of(known.template(), fields.stream().skip(1).toArray()))
+                .orElse(payload);
+        if (notice.equals(Optional.of(Notice.NOT_CONNECTED))) {
+            listener.err(text);
+        } else {
+            listener.event(text);
         }
     }
 

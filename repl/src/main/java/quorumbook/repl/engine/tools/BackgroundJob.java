@@ -93,7 +93,8 @@ final class BackgroundJob {
 
         @Override
         public void err(String text) {
-            screen.err(numbered(text));
+            // Splitting a message of ours into lines would lose its template.
+            screen.err(text.matches(".*\n") ? Texts.of("[{0}] {1}", number, text) : numbered(text));
         }
 
         private String numbered(String lines) {

@@ -261,7 +261,7 @@ public final class ZkTool implements AutoCloseable {
             return failed(NO_ZOOKEEPER);
         }
         if (session.filter(before -> !before.isAlive()).isPresent()) {
-            output.err("The session before has ended (closed or expired); this is a new one.\n");
+            output.err(Texts.of("The session before has ended (closed or expired); this is a new one.\n"));
         }
         try {
             ZkSession open = living();

@@ -26,6 +26,7 @@ public final class ExercisePart {
     private static final int MOST_MOMENTS = 800;
 
     private static final int MOST_LINKS = 5;
+    private static final int MOST_LIMITS = 5;
     private static final int MOST_OUTPUT = 20_000;
 
     private final Scored scored;
@@ -50,6 +51,13 @@ public final class ExercisePart {
     public List<CheckResult> checks() {
         return result.checks().stream()
                 .map(check -> stored.translatable().getOrDefault(check, check))
+                .toList();
+    }
+
+    public List<String> limits() {
+        return result.limits().stream()
+                .limit(MOST_LIMITS)
+                .map(stored.translatableLimit())
                 .toList();
     }
 

@@ -35,6 +35,7 @@ import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.BoundedScreen;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Clusters;
@@ -61,6 +62,7 @@ public final class SubmissionRunner implements Runner {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-time-limit"));
     private volatile boolean keepsSpare;
     private volatile String fileName = "";
+    private volatile Translator transcriptLanguage = Translator.ENGLISH;
 
     /** @param interpreters creates those of one submission, inside or outside the sandbox */
     public SubmissionRunner(
@@ -90,6 +92,11 @@ public final class SubmissionRunner implements Runner {
         fileName = String.valueOf(file.getFileName());
     }
 
+    /** Only for a transcript that is shown. One that is stored stays English. */
+    public void translateTranscript(Translator language) {
+        transcriptLanguage = language;
+    }
+
     @Override
     public boolean canStartServers() {
         return program.isServed();
@@ -106,7 +113,8 @@ public final class SubmissionRunner implements Runner {
         clusters.lookAhead(keepsSpare && servers == Servers.REUSED);
         Laps laps = new Laps();
         AtomicReference<Runnable> onFlood = new AtomicReference<>(() -> {});
-        BoundedScreen screen = new BoundedScreen(limits.kept(), limits.output(), () -> clock.execute(onFlood.get()));
+        BoundedScreen screen = new BoundedScreen(
+                limits.kept(), limits.output(), transcriptLanguage, () -> clock.execute(onFlood.get()));
         SessionHost host =
                 new SessionHost(() -> clusters, interpreters.apply(station, screen), screen, book.answerWords());
         Optional<Attempt> attempt = Optional.empty();
@@ -123,8 +131,7 @@ public final class SubmissionRunner implements Runner {
                     clock,
                     limits,
                     () -> Patience.begin(host.interpreters()::cpu));
-            onFlood.set(
-                    () -> inputs.end("limit: output (ended after it had printed " + limits.output() + " characters)"));
+            onFlood.set(() -> inputs.end(LimitNotes.output(limits)));
             checked = runAndCheck(session, inputs, submission, screen, laps);
         } finally {
             cleanUp(host, attempt);
@@ -200,7 +207,7 @@ public final class SubmissionRunner implements Runner {
             return false;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof StackOverflowError) {
-                inputs.end("limit: source (nested too deep for the compiler)");
+                inputs.end(LimitNotes.NESTED_TOO_DEEP);
                 return true;
             }
             throw new ClusterException(

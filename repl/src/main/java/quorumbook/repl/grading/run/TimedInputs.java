@@ -20,9 +20,9 @@ import quorumbook.repl.page.InputRunner;
  * four times as long. If it is still starved then, the timeout is inconclusive.
  */
 final class TimedInputs {
-    private static final int MAX_QUOTED_LENGTH = 80;
+    static final int MAX_TIMEOUT_FACTOR = 4;
+
     private static final long CPU_POLL_MILLIS = 500;
-    private static final int MAX_TIMEOUT_FACTOR = 4;
 
     private final InputRunner runner;
     private final ScheduledExecutorService clock;
@@ -50,10 +50,7 @@ final class TimedInputs {
     /** Returns when all inputs have been run, or one of the limits has ended them. */
     void run(String submission) {
         Duration each = TimeLimit.of(submission);
-        ScheduledFuture<?> watch = in(
-                limits.whole(),
-                () -> endLate("limit: time (the submission was ended after "
-                        + limits.whole().toSeconds() + " s)"));
+        ScheduledFuture<?> watch = in(limits.whole(), () -> endLate(LimitNotes.totalTime(limits)));
         try {
             int number = 0;
             for (String input : runner.inputs(submission)) {
@@ -124,9 +121,7 @@ final class TimedInputs {
                 ScheduledFuture<?> unused = in(limit, () -> stop(number, input, limit, times + 1));
                 return;
             }
-            String first = input.lines().findFirst().orElse("");
-            String words = first.length() > MAX_QUOTED_LENGTH ? first.substring(0, MAX_QUOTED_LENGTH) + "…" : first;
-            limitsReached.add("limit: time (stopped after " + limit.toSeconds() * times + " s: " + words + ")");
+            limitsReached.add(LimitNotes.inputTime(limit.toSeconds() * times, input));
             doubt = doubt.or(() -> starved);
             runner.interrupt();
         }

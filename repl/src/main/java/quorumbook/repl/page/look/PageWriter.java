@@ -32,9 +32,7 @@ public final class PageWriter {
 
     private List<Row> rows(Part part, int prose, int width) {
         if (part instanceof Part.Line line) {
-            List<Run> runs =
-                    line.spans().stream().map(span -> Run.of(span, look)).toList();
-            return Wrapping.rows(runs, prose, line.indent());
+            return Wrapping.rows(runs(line), prose, line.indent());
         }
         if (part instanceof Part.Markdown markdown) {
             return new MarkdownRows(look).rows(Translator.current().value(markdown.source()), prose);
@@ -55,6 +53,17 @@ public final class PageWriter {
             return LaneRows.of(lanes, look, width);
         }
         return List.of(Row.EMPTY);
+    }
+
+    private List<Run> runs(Part.Line line) {
+        List<Run> runs = new ArrayList<>();
+        String previous = "";
+        for (Span span : line.spans()) {
+            Run run = Run.of(span, look);
+            runs.add(new Run(run.ink(), Translator.current().after(previous, run.text())));
+            previous = run.text();
+        }
+        return runs;
     }
 
     private Grid grid(Part.Table table) {

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Trial;
 import quorumbook.labs.text.Texts;
 
 /** Tells what we looked at, and what was noted. */
@@ -18,9 +19,7 @@ final class Looks {
                             Lane.LEARNER,
                             Sign.TYPED,
                             Texts.of("you typed {0}", noted.value().replace('\n', ' ')))
-                    : seen(Texts.of(
-                            "noted: {0} = {1}",
-                            noted.name(), noted.value().isEmpty() ? Texts.of("none") : noted.value()));
+                    : seen(Texts.of("noted: {0} = {1}", Texts.of(noted.name()), value(noted)));
         }
         if (event instanceof Event.Phase phase) {
             return seen(Texts.of("phase: {0}", Texts.of(phase.name())));
@@ -43,6 +42,13 @@ final class Looks {
         return event instanceof Event.Unread unread
                 ? Mark.of(Lane.WORKBOOK, Sign.UNKNOWN, Texts.of("an event of an unknown kind, '{0}'", unread.kind()))
                 : data(event);
+    }
+
+    private static String value(Event.Noted noted) {
+        if (noted.value().isEmpty()) {
+            return Texts.of("none");
+        }
+        return Trial.END.matches(noted) ? Texts.of(noted.value()) : noted.value();
     }
 
     private static Mark data(Event event) {

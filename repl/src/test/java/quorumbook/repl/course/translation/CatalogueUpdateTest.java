@@ -101,4 +101,11 @@ class CatalogueUpdateTest {
                         book.lab(id).orElseThrow().checks().get(0).claim());
         assertThat(texts.get("shop/tickets")).map(SourceText::note).contains("a comment in the starter");
     }
+
+    @Test
+    void aParameterInInlineCodeMayBeTranslatedAndATypeArgumentMayNot() {
+        assertThat(TranslationLint.problem("`/predict a <a server>`", "`/predict a <服务器>`"))
+                .isEmpty();
+        assertThat(TranslationLint.problem("`List<String>`", "`List<字符串>`")).isPresent();
+    }
 }

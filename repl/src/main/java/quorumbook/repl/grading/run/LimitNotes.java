@@ -1,0 +1,55 @@
+package quorumbook.repl.grading.run;
+
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.cell.Limit;
+import quorumbook.labs.text.Texts;
+
+/** The notes in a result that say which limit a submission has reached. */
+public final class LimitNotes {
+    static final String NESTED_TOO_DEEP = "limit: source (nested too deep for the compiler)";
+
+    private static final int MAX_QUOTED_LENGTH = 80;
+
+    private LimitNotes() {}
+
+    static String output(Limits limits) {
+        return Texts.of("limit: output (ended after it had printed {0} characters)", limits.output());
+    }
+
+    static String totalTime(Limits limits) {
+        return Texts.of(
+                "limit: time (the submission was ended after {0} s)",
+                limits.whole().toSeconds());
+    }
+
+    static String inputTime(long seconds, String input) {
+        String first = input.lines().findFirst().orElse("");
+        return Texts.of(
+                "limit: time (stopped after {0} s: {1})",
+                seconds, first.length() > MAX_QUOTED_LENGTH ? first.substring(0, MAX_QUOTED_LENGTH) + "…" : first);
+    }
+
+    /**
+     * A stored note has lost its template, so this composes the notes that the submission can get, and takes the equal one. Any
+     * other note stays as it was stored.
+     */
+    public static String translatable(String stored, String submission, Limits limits) {
+        return possible(submission, limits).filter(stored::equals).findFirst().orElse(stored);
+    }
+
+    private static Stream<String> possible(String submission, Limits limits) {
+        long seconds = TimeLimit.of(submission).toSeconds();
+        return Stream.of(
+                        Stream.of(Texts.of(NESTED_TOO_DEEP), output(limits), totalTime(limits)),
+                        Stream.of(Limit.values()).map(Limit::note),
+                        IntStream.rangeClosed(1, TimedInputs.MAX_TIMEOUT_FACTOR)
+                                .boxed()
+                                .flatMap(times -> submission
+                                        .lines()
+                                        .flatMap(line -> Stream.of(line, line.strip()))
+                                        .distinct()
+                                        .map(line -> inputTime(seconds * times, line))))
+                .flatMap(notes -> notes);
+    }
+}
