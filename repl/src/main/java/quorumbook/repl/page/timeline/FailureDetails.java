@@ -49,9 +49,9 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         int last = failure.stream()
                 .filter(index -> index >= 0 && index < events.size())
                 .reduce(Math::max)
-                .orElse(events.size() - 1);
-        // A wrong prediction has nothing to do with the program.
-        if (last < 0 || last < history.lastNoted(History.TRIAL).orElse(0)) {
+                .orElse(-1);
+        // A missing or wrong prediction has nothing to do with the program.
+        if (last < history.lastNoted(History.TRIAL).orElse(0)) {
             return NONE;
         }
         Instant phaseEnd = events.stream()

@@ -66,4 +66,12 @@ class FailureDetailsTest {
                         printed(6, "d")))
                 .containsExactly("printed|client: b [2J c", "|client: {0}");
     }
+
+    @Test
+    void aFailureThatPointsToNoEventShowsNoException() {
+        History history =
+                new History(Given.from(1).done(), List.of(called(2, Event.CallEnd.THREW), threw(1, Kind.CALL)));
+        assertThat(FailureDetails.of(history, List.of(), FailureDetails.Size.PAGE))
+                .isEqualTo(FailureDetails.NONE);
+    }
 }
