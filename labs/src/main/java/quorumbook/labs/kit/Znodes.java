@@ -16,7 +16,7 @@ import quorumbook.labs.history.Note;
 /** Writes znodes through the lab's own client. */
 public final class Znodes {
     /** The transaction that created a znode of the lab's; the subject is its path. */
-    static final Note<Long> CZXID = Note.number("czxid of ");
+    public static final Note<Long> CZXID = Note.number("czxid of ");
 
     private Znodes() {}
 

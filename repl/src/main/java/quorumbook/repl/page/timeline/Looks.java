@@ -5,21 +5,18 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.text.Texts;
 
 /** Tells what we looked at, and what was noted. */
 final class Looks {
     private Looks() {}
 
-    static Mark mark(Event event) {
+    static Mark mark(Event event, Given given) {
         if (event instanceof Event.Noted noted) {
-            return noted.name().equals(Timeline.TYPED)
-                    ? Mark.of(
-                            Lane.LEARNER,
-                            Sign.TYPED,
-                            Texts.of("you typed {0}", noted.value().replace('\n', ' ')))
-                    : seen(Texts.of("noted: {0} = {1}", Texts.of(noted.name()), value(noted)));
+            return note(noted, given);
         }
         if (event instanceof Event.Phase phase) {
             return seen(Texts.of("phase: {0}", Texts.of(phase.name())));
@@ -42,6 +39,21 @@ final class Looks {
         return event instanceof Event.Unread unread
                 ? Mark.of(Lane.WORKBOOK, Sign.UNKNOWN, Texts.of("an event of an unknown kind, '{0}'", unread.kind()))
                 : data(event);
+    }
+
+    private static Mark note(Event.Noted noted, Given given) {
+        if (noted.name().equals(Timeline.TYPED)) {
+            return Mark.of(
+                    Lane.LEARNER,
+                    Sign.TYPED,
+                    Texts.of("you typed {0}", noted.value().replace('\n', ' ')));
+        }
+        // The stored name has the path with its placeholder.
+        return seen(Znodes.CZXID
+                .subjectOf(noted)
+                .filter(path -> path.startsWith("$"))
+                .map(path -> Texts.of("the lab created {0}", given.fill(path)))
+                .orElseGet(() -> Texts.of("noted: {0} = {1}", Texts.of(noted.name()), value(noted))));
     }
 
     private static String value(Event.Noted noted) {

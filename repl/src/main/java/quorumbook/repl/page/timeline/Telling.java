@@ -110,7 +110,9 @@ final class Telling {
         if (event instanceof Event.LogSeen log) {
             return List.of(Looks.read(log, lost(log)));
         }
-        return servers.marks(event).or(() -> clients.marks(event)).orElseGet(() -> List.of(Looks.mark(event)));
+        return servers.marks(event)
+                .or(() -> clients.marks(event))
+                .orElseGet(() -> List.of(Looks.mark(event, history.given())));
     }
 
     /** How many records were not there any more, of those that this trial had seen acknowledged. */

@@ -3,6 +3,7 @@ package quorumbook.repl.page.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Outcome;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.repl.page.Page;
@@ -57,6 +59,16 @@ class TimelineTest {
     @Test
     void aDumbTerminalGetsNothingDrawn() {
         assertThat(text(DUMB, LanePage.of(crash()))).doesNotContain("│", "┃", "★", "…");
+    }
+
+    @Test
+    void aZnodeOfTheSetUpIsShownWithItsDrawnPath() {
+        Given given = Given.from(1).word("jobs", "/jobs-").done();
+        History history =
+                new History(given, List.of(Znodes.CZXID.of("$jobs/report").event(Instant.EPOCH, 7L)));
+
+        assertThat(Timeline.of(history, List.of()).moments().get(0).words())
+                .isEqualTo("the lab created " + given.value("jobs") + "/report");
     }
 
     @Test
