@@ -115,8 +115,11 @@ public final class Attempt implements AutoCloseable {
     public boolean predict(String question, String answer) throws Exception {
         if (!lab.questions().containsKey(question)) {
             throw new IllegalArgumentException(Texts.of(
-                    "This exercise asks no question '{0}'; it asks {1}.",
-                    question, String.join(", ", lab.questions().keySet())));
+                    lab.questions().isEmpty()
+                            ? "This exercise asks no questions."
+                            : "This exercise asks no question '{0}'; it asks {1}.",
+                    question,
+                    String.join(", ", lab.questions().keySet())));
         }
         String sealed = given().fill(answer).strip();
         boolean readable = lab.isReadable(given(), question, sealed);
