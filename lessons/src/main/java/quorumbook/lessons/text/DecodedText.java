@@ -32,7 +32,7 @@ public record DecodedText(String text, Charset encoding) {
     public static DecodedText of(byte[] bytes) throws NotTextException {
         Optional<String> format = FileFormat.of(bytes);
         if (format.isPresent()) {
-            throw new NotTextException("is " + format.get() + ", not plain text; save its content as plain text");
+            throw new NotTextException("{0} is {1}, not plain text; save its content as plain text", format.get());
         }
         return ofAnyFormat(bytes);
     }
@@ -98,10 +98,11 @@ public record DecodedText(String text, Charset encoding) {
     private static NotTextException undecodable(byte[] bytes, Charset expected) {
         String text = new String(bytes, expected);
         if (text.indexOf('\0') >= 0) {
-            return new NotTextException("is a binary file, not plain text");
+            return new NotTextException("{0} is a binary file, not plain text");
         }
         long line = text.substring(0, text.indexOf('\uFFFD') + 1).lines().count();
-        return new NotTextException("has bytes in line " + line + " that are not valid " + expected
-                + ", and no other encoding fits; save it as UTF-8");
+        return new NotTextException(
+                "{0} has bytes in line {1} that are not valid {2}, and no other encoding fits; save it as UTF-8",
+                line, expected);
     }
 }

@@ -34,6 +34,6 @@ public final class LimitedInput {
 
     private static NotTextException tooLarge(int maxBytes) {
         return new NotTextException(
-                "is larger than " + (maxBytes < MIB ? maxBytes / KIB + " KiB" : maxBytes / MIB + " MiB"));
+                "{0} is larger than {1}", maxBytes < MIB ? maxBytes / KIB + " KiB" : maxBytes / MIB + " MiB");
     }
 }

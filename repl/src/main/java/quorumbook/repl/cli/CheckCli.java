@@ -134,7 +134,7 @@ final class CheckCli implements Callable<Integer> {
                     file.isPresent() ? LimitedInput.read(file.get(), limit) : LimitedInput.read(System.in, limit);
             return SubmissionText.of(bytes, name);
         } catch (NotTextException e) {
-            throw Usage.wrong(spec, e.about(name));
+            throw Usage.wrong(spec, Message.of("{0}.", e.problem(name, Message::of)));
         } catch (NoSuchFileException e) {
             throw Usage.wrong(spec, Message.of("There is no file {0}.", name));
         } catch (IOException e) {

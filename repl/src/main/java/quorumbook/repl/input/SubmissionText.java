@@ -40,8 +40,9 @@ public record SubmissionText(String text, List<String> remarks) {
             if (each == '\n') {
                 line++;
             } else if (Character.isISOControl(each) && each != '\t' && each != '\f') {
-                throw new NotTextException("has a control character (U+%04X) in line %d; write it as an escape"
-                        .formatted((int) each, line));
+                throw new NotTextException(
+                        "{0} has a control character ({1}) in line {2}; write it as an escape",
+                        "U+%04X".formatted((int) each), line);
             }
         }
     }

@@ -32,6 +32,7 @@ import quorumbook.repl.i18n.TranslationException;
 /** Collects the English that a learner reads, by the name of its catalogue. A text that occurs again stays in its first catalogue. */
 public final class Extractor {
     private static final String LABS = "labs/src/main/java/quorumbook/labs/";
+    private static final String TEXT = "lessons/src/main/java/quorumbook/lessons/text/";
     private static final String REPL = "repl/src/main/java/quorumbook/repl/";
     private static final String JTE = "repl/src/main/jte/";
 
@@ -42,6 +43,7 @@ public final class Extractor {
             new Area("timeline", REPL + "page/timeline/.*|" + JTE + "timeline/.*"),
             new Area("attempt", REPL + "attempt/.*"),
             new Area("workbook", REPL + "(PromptLauncher|workbook/|page/|cli/terminal/|file/|i18n/Languages).*"),
+            new Area("files", TEXT + "(DecodedText|FileFormat|LimitedInput)\\.java"),
             new Area("help", "repl/src/main/resources/.*/help/.*"),
             new Area("java-and-tools", REPL + "(engine/(?!Preload|LearnerRehearsal)|input/).*|.*/agent/Notice\\.java"),
             new Area(
@@ -160,7 +162,7 @@ public final class Extractor {
     }
 
     private void addAreas(Path home) throws IOException {
-        List<Path> left = files(home.resolve(LABS), home.resolve("repl/src/main"));
+        List<Path> left = files(home.resolve(LABS), home.resolve(TEXT), home.resolve("repl/src/main"));
         for (Area area : AREAS) {
             List<Path> files = left.stream()
                     .filter(file -> area.paths()

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.regex.Pattern;
-import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -40,7 +39,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         try {
             return Files.exists(file) ? SavedText.read(file) : starter(workbook);
         } catch (IOException e) {
-            throw new IllegalArgumentException(Texts.of("Cannot read {0} ({1}).", file, e.getMessage()), e);
+            throw new IllegalArgumentException(OpenCommand.unreadable(file, e), e);
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import quorumbook.labs.kit.Message;
+import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
@@ -26,7 +27,14 @@ final class OpenCommand implements CommandHandler<Workbook> {
         } catch (NoSuchFileException e) {
             return Reply.refused(Message.of("There is no file {0}.", file));
         } catch (IOException e) {
-            return Reply.refused(Message.of("Cannot read {0} ({1}).", file, String.valueOf(e.getMessage())));
+            return Reply.refused(unreadable(file, e));
         }
+    }
+
+    static String unreadable(Path file, IOException cause) {
+        String reason = cause instanceof NotTextException notText
+                ? notText.problem(Message.of("it"), Message::of)
+                : String.valueOf(cause.getMessage());
+        return Message.of("Cannot read {0} ({1}).", file, reason);
     }
 }

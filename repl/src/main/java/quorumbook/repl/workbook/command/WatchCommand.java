@@ -111,7 +111,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 return text.isBlank() ? latest : text;
             } catch (NotTextException e) {
                 if (!unreadable) {
-                    workbook.screen().busy(Message.of("{0} Ctrl-C ends", e.about(file.toString())));
+                    workbook.screen().busy(Message.of("{0}. Ctrl-C ends", e.problem(file.toString(), Message::of)));
                 }
                 unreadable = true;
                 return latest;
