@@ -12,7 +12,6 @@ import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.fault.Fault;
@@ -20,14 +19,14 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.observe.FourLetterWords;
-import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
-import quorumbook.labs.observe.Settling;
 import quorumbook.labs.observe.Srvr;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.workload.TreeWalk;
@@ -62,9 +61,9 @@ final class Outages {
 
     void run() throws Exception {
         trial.phase(EXPERIMENT);
-        repair();
-        experiment(awaitLeader());
-        NodeId leader = awaitLeader();
+        Ensembles.repair(cluster);
+        experiment(Ensembles.awaitLeader(cluster));
+        NodeId leader = Ensembles.awaitLeader(cluster);
         String log = trial.given("log") + "-" + trial.number();
         ZooKeeper reader = trial.client(cluster.client(leader).toString());
         reader.create(log, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -87,7 +86,7 @@ final class Outages {
 
         trial.phase(OUTAGE);
         interruptWrites(leader, log, clients.get(0), clients.get(1));
-        NodeId next = awaitLeader();
+        NodeId next = Ensembles.awaitLeader(cluster);
         for (Worker client : clients) {
             client.awaitReturn();
         }
@@ -106,19 +105,6 @@ final class Outages {
                         .allMatch(id -> Collections.frequency(
                                         evidence.tree().childData().values(), id)
                                 == 1);
-    }
-
-    /** The lesson has the learner break servers. */
-    private void repair() {
-        cluster.conditions().forEach((server, condition) -> {
-            if (condition == Condition.STOPPED || condition == Condition.DIED) {
-                cluster.start(server);
-            } else if (condition == Condition.PAUSED) {
-                cluster.resume(server);
-            } else if (condition == Condition.ISOLATED) {
-                cluster.rejoin(server);
-            }
-        });
     }
 
     private void experiment(NodeId leader) throws Exception {
@@ -159,15 +145,6 @@ final class Outages {
                 .get(index);
     }
 
-    private NodeId awaitLeader() throws InterruptedException {
-        Eventually.Sight<Observation> sight = Settling.await(cluster, TIMEOUT);
-        return sight.last()
-                .filter(settled -> sight.satisfied())
-                .flatMap(Observation::leader)
-                .orElseThrow(() -> new ClusterException(
-                        "The four servers have not elected a leader within " + TIMEOUT.toSeconds() + " s."));
-    }
-
     private void awaitLooking(NodeId leader) throws InterruptedException {
         if (!Eventually.look(
                         TIMEOUT,
@@ -175,7 +152,7 @@ final class Outages {
                                 .role(),
                         Role.LOOKING::equals)
                 .satisfied()) {
-            throw new ClusterException(leader + " has not stepped down without a majority.");
+            throw new ClusterException(Message.of("{0} has not stepped down without a majority.", leader));
         }
     }
 
