@@ -58,8 +58,9 @@ final class AcksScenario {
 
     void run() throws Exception {
         if (!replicas.brokersDown().isEmpty()) {
-            throw new ClusterException("every broker must run when the check begins; /resume or /start "
-                    + replicas.brokersDown().stream().map(NodeId::toString).collect(Collectors.joining(" ")));
+            throw new ClusterException(Message.of(
+                    "every broker must run when the check begins; /resume or /start {0}",
+                    replicas.brokersDown().stream().map(NodeId::toString).collect(Collectors.joining(" "))));
         }
         Event.TopicSeen seen = TopicProbe.current(bench, topic);
         bench.note(seen);
@@ -104,7 +105,7 @@ final class AcksScenario {
             boolean all = sender.acknowledged() == MANY;
             trial.note(
                     END_WITHOUT_FAULTS,
-                    sender.worker().end().map(Program.End::inBrief).orElse("has not ended in time"));
+                    sender.worker().end().map(Program.End::inBrief).orElse(Message.of("has not ended in time")));
             trial.note(
                     REPORTED_WITHOUT_FAULTS,
                     (long) sender.acknowledged(),
@@ -137,8 +138,9 @@ final class AcksScenario {
             ours.open();
             if (!Eventually.holds(
                     TIMEOUT, () -> survivor.worker().isHeld() && victim.worker().isHeld())) {
-                throw new ClusterException("send did not return within " + TIMEOUT.toSeconds()
-                        + " s for one record, although it had for many.");
+                throw new ClusterException(Message.of(
+                        "send did not return within {0} s for one record, although it had for many.",
+                        TIMEOUT.toSeconds()));
             }
             crashWhileFollowersArePaused(brokers, () -> {
                 ours.answerLastFetches();
@@ -150,11 +152,11 @@ final class AcksScenario {
                         STANDSTILL,
                         () -> survivor.worker().end().isPresent()
                                 && victim.worker().end().isPresent());
-                trial.note(Round.SENDING, "over", Optional.of(patience.waited()));
+                trial.note(Round.SENDING, Message.of("over"), Optional.of(patience.waited()));
                 victim.worker().kill();
             });
             if (!survivor.awaitEnd(bench.patience(), LAST_REPORTS)) {
-                trial.note(Round.SILENT, "for " + LAST_REPORTS.toSeconds() + " s");
+                trial.note(Round.SILENT, Message.of("for {0} s", LAST_REPORTS.toSeconds()));
             }
             trial.closeWorkers();
             replicas.await(

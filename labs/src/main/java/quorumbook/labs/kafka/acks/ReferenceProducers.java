@@ -16,6 +16,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Outcome;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.workload.KafkaSender;
 
@@ -91,8 +92,9 @@ final class ReferenceProducers implements AutoCloseable {
                     () -> sender.send(topic(acks), "k", "first-" + attempt.incrementAndGet())
                                     .get()
                             instanceof Outcome.Ok)) {
-                throw new ClusterException("No record with acks=" + acks + " was acknowledged within "
-                        + PATIENCE.toSeconds() + " s, while all brokers ran.");
+                throw new ClusterException(Message.of(
+                        "No record with acks={0} was acknowledged within {1} s, while all brokers ran.",
+                        acks, PATIENCE.toSeconds()));
             }
         }
     }

@@ -55,7 +55,7 @@ record Round(int number, Evidence until, Evidence within) {
 
         @Override
         public String toString() {
-            return "%s: %d records, %d told, %d acknowledged".formatted(sender, records, told, acknowledged);
+            return Message.of("{0}: {1} records, {2} told, {3} acknowledged", sender, records, told, acknowledged);
         }
     }
 

@@ -23,6 +23,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Znode;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Watches;
@@ -105,7 +106,8 @@ final class ControllerZnodes {
             }
             electWithout(heldBack);
         }
-        throw new ClusterException("The lab could not make kafka" + broker + " the controller. /reset tries it again.");
+        throw new ClusterException(
+                Message.of("The lab could not make kafka{0} the controller. /reset tries it again.", broker));
     }
 
     private void electWithout(List<NodeId> heldBack) throws KeeperException, InterruptedException {
@@ -133,8 +135,9 @@ final class ControllerZnodes {
                 },
                 said -> said != NOBODY);
         if (!sight.satisfied()) {
-            throw new ClusterException("The brokers have not agreed on a controller within " + PREPARING.toSeconds()
-                    + " s. /reset starts with fresh servers.");
+            throw new ClusterException(Message.of(
+                    "The brokers have not agreed on a controller within {0} s. /reset starts with fresh servers.",
+                    PREPARING.toSeconds()));
         }
         return sight.value();
     }
@@ -180,8 +183,9 @@ final class ControllerZnodes {
                                     && state.isr().size() == replicas.size())
                             .isPresent());
             if (!led) {
-                throw new ClusterException("The brokers did not bring up topic " + topic + " within "
-                        + PREPARING.toSeconds() + " s. /reset starts with fresh servers.");
+                throw new ClusterException(Message.of(
+                        "The brokers did not bring up topic {0} within {1} s. /reset starts with fresh servers.",
+                        topic, PREPARING.toSeconds()));
             }
         }
     }

@@ -31,28 +31,28 @@ public final class CrashRecovery extends Exercise {
     private static final List<Case> CASES = List.of(
             question(
                     "kill-one-replica",
-                    "The topic has one replica. Its broker is killed.",
+                    "The topic has one replica. Its broker is killed. Are acknowledged records lost?",
                     Outage.KILL,
                     Topic.SINGLE,
                     false,
                     "the page cache belongs to the operating system, and outlives the process"),
             question(
                     "power-one-replica",
-                    "The topic has one replica. Its broker loses power.",
+                    "The topic has one replica. Its broker loses power. Are acknowledged records lost?",
                     Outage.POWER_OF_ONE,
                     Topic.SINGLE,
                     true,
                     "the records were only in the page cache"),
             question(
                     "power-one-of-three",
-                    "The topic has three replicas. Only the leader loses power.",
+                    "The topic has three replicas. Only the leader loses power. Are acknowledged records lost?",
                     Outage.POWER_OF_ONE,
                     Topic.REPLICATED,
                     false,
                     "a follower had them all, and became the leader"),
             question(
                     "power-all-three",
-                    "The topic has three replicas. All three lose power.",
+                    "The topic has three replicas. All three lose power. Are acknowledged records lost?",
                     Outage.POWER_OF_ALL,
                     Topic.REPLICATED,
                     true,
@@ -79,12 +79,7 @@ public final class CrashRecovery extends Exercise {
 
     private static Case question(
             String id, String text, Outage outage, Topic topic, boolean loses, String explanation) {
-        return new Case(
-                new Question<>(id, text + " Are acknowledged records lost?", AnswerType.yesOrNo()),
-                outage,
-                topic,
-                loses,
-                explanation);
+        return new Case(new Question<>(id, text, AnswerType.yesOrNo()), outage, topic, loses, explanation);
     }
 
     private static void trial(Trial trial) throws Exception {

@@ -12,13 +12,14 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.observe.RecoveryPoints;
@@ -33,6 +34,7 @@ final class Scenario {
     static final Note<Measurement> SPEED = Measurement.note("speed of ");
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final String NEVER = Long.toString(Long.MAX_VALUE);
+    private static final Map<String, Object> PRODUCER_SETTINGS = Map.of("linger.ms", 0, "enable.metrics.push", false);
 
     enum Topic {
         SINGLE,
@@ -83,20 +85,7 @@ final class Scenario {
         List<String> values = IntStream.range(0, outage.records())
                 .mapToObj(each -> "record" + suffix + "-" + each)
                 .toList();
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        trial.cluster().bootstrapServers(),
-                        "linger.ms",
-                        0,
-                        "enable.metrics.push",
-                        false,
-                        "request.timeout.ms",
-                        10_000,
-                        "delivery.timeout.ms",
-                        30_000),
-                new StringSerializer(),
-                new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = Topics.producer(trial.bench(), PRODUCER_SETTINGS)) {
             for (String value : values) {
                 for (Map.Entry<Topic, String> topic : topics.entrySet()) {
                     long begun = System.nanoTime();
@@ -149,7 +138,7 @@ final class Scenario {
             for (int broker = 1; broker <= 3; broker++) {
                 NodeId node = NodeId.kafka(broker);
                 await(
-                        node + " did not write a checkpoint",
+                        Message.of("{0} did not write a checkpoint within {1} s.", node, TIMEOUT.toSeconds()),
                         () -> RecoveryPoints.on(trial.cluster(), node).of(flushed) > offset);
             }
         }
@@ -158,7 +147,7 @@ final class Scenario {
     /** Until a restarted broker has registered, the others still describe the partitions as they were before the outage. */
     private void awaitRegistration() throws InterruptedException {
         await(
-                "The brokers did not come back",
+                Message.of("The brokers did not come back within {0} s.", TIMEOUT.toSeconds()),
                 () -> MetadataLog.isKnownTo(List.of(1, 2, 3), trial.bench().admin(), Duration.ofSeconds(2)));
     }
 
@@ -168,16 +157,7 @@ final class Scenario {
 
     /** A marker that is acknowledged now proves that the high watermark has passed every record that survived. */
     private Set<String> read(String topic) throws Exception {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        trial.cluster().bootstrapServers(),
-                        "linger.ms",
-                        0,
-                        "enable.metrics.push",
-                        false),
-                new StringSerializer(),
-                new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = Topics.producer(trial.bench(), PRODUCER_SETTINGS)) {
             producer.send(new ProducerRecord<>(topic, "key", "marker")).get();
         }
         return TopicProbe.log(trial.bench(), topic).entries().stream()
@@ -187,7 +167,7 @@ final class Scenario {
 
     private static void await(String otherwise, Callable<Boolean> condition) throws InterruptedException {
         if (!Eventually.holds(TIMEOUT, condition)) {
-            throw new ClusterException(otherwise + " within " + TIMEOUT.toSeconds() + " s.");
+            throw new ClusterException(otherwise);
         }
     }
 }

@@ -19,6 +19,7 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.probe.PartitionProbe;
 import quorumbook.labs.probe.TopicProbe;
@@ -74,7 +75,7 @@ final class UnevenLogs {
             consumer.seek(partition, 0);
             int count = consumer.poll(Duration.ofSeconds(30)).count();
             if (count == 0) {
-                throw new Trouble("The lab could not read topic " + partition.topic() + " within 30 s.");
+                throw new Trouble(Message.of("The lab could not read topic {0} within 30 s.", partition.topic()));
             }
             return count;
         } finally {

@@ -20,6 +20,7 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.PartitionProbe;
@@ -140,7 +141,7 @@ final class QuorumScenario {
                         .get(),
                 condition);
         if (!sight.satisfied()) {
-            throw new Trouble("The controllers did not elect a leader within " + TIMEOUT.toSeconds() + " s.");
+            throw new Trouble(Message.of("The controllers did not elect a leader within {0} s.", TIMEOUT.toSeconds()));
         }
         return sight.value();
     }

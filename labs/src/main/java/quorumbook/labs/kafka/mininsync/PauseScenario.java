@@ -11,6 +11,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Outcome;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.PartitionProbe;
@@ -95,8 +96,9 @@ record PauseScenario(Trial trial, PartitionProbe orders, PartitionProbe referenc
                 outcome -> outcome instanceof Outcome.Ok
                         || outcome.equals(new Outcome.Failed("NotEnoughReplicasException")));
         if (!sight.satisfied()) {
-            throw new Trouble("The lab could not write to topic " + partition.topic() + ": "
-                    + sight.last().map(Outcome::toString).orElse("no answer") + ".");
+            throw new Trouble(Message.of(
+                    "The lab could not write to topic {0}: {1}.",
+                    partition.topic(), sight.last().map(Outcome::toString).orElse("no answer")));
         }
         return sight.value() instanceof Outcome.Ok;
     }

@@ -105,7 +105,7 @@ public final class ContainersAndTtl extends Exercise {
         ZooKeeper client = bench.zooKeeper();
         if (!Eventually.holds(TIMEOUT, () -> TreeWalk.read(client, path).isEmpty())) {
             throw new ClusterException(
-                    "The server has not cleaned up for " + TIMEOUT.toSeconds() + " s. Is the machine busy?");
+                    Message.of("The server has not cleaned up for {0} s. Is the machine busy?", TIMEOUT.toSeconds()));
         }
     }
 

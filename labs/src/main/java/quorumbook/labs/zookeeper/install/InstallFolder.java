@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.kit.Message;
 
 /** The folder in which the learner installs the servers. It outlives the attempt: it may hold hours of somebody's work. */
 record InstallFolder(Path folder) {
@@ -24,8 +25,9 @@ record InstallFolder(Path folder) {
             Files.createDirectories(folder);
         } catch (IOException e) {
             throw new ClusterException(
-                    "Cannot make the folder " + folder + " (" + e.getMessage()
-                            + "). Free some space there, or take away what is in its place.",
+                    Message.of(
+                            "Cannot make the folder {0} ({1}). Free some space there, or take away what is in its place.",
+                            folder, String.valueOf(e.getMessage())),
                     e);
         }
     }

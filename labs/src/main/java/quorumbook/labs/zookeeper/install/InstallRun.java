@@ -34,6 +34,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.Srvr;
@@ -238,8 +239,9 @@ final class InstallRun {
             }
         }
         if (!connected) {
-            throw new ClusterException("No server of " + servers + " let a client in within " + CONNECTING.toSeconds()
-                    + " s, although it said that it serves.");
+            throw new ClusterException(Message.of(
+                    "No server of {0} let a client in within {1} s, although it said that it serves.",
+                    servers, CONNECTING.toSeconds()));
         }
         return client;
     }

@@ -20,6 +20,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.kit.Message;
 
 /** What the learner has written: every small file below the folder, but for what servers keep there. */
 final class InstalledFiles {
@@ -104,7 +105,10 @@ final class InstalledFiles {
             return files;
         } catch (IOException | java.io.UncheckedIOException e) {
             throw new ClusterException(
-                    "Cannot read what is below " + folder + " (" + e.getMessage() + "). Can you?", e);
+                    Message.of(
+                            "Cannot read what is below {0} ({1}). Check its permissions.",
+                            folder, String.valueOf(e.getMessage())),
+                    e);
         }
     }
 

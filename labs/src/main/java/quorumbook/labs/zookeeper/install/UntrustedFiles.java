@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Message;
 
 /**
  * What a stranger's program has written elsewhere, on its way to servers of this machine. Only what these read is laid, under
@@ -39,15 +40,16 @@ record UntrustedFiles(Plan plan, Map<String, byte[]> files) {
             // A file where the log is to go keeps the server from starting, wherever it was written.
             lay(home.resolve(HandInstalled.LOG), content(server, HandInstalled.LOG));
         } catch (IOException e) {
-            throw new ClusterException("Cannot lay the files of " + server + " (" + e.getMessage() + ").", e);
+            throw new ClusterException(
+                    Message.of("Cannot write the files of {0} ({1}).", server, String.valueOf(e.getMessage())), e);
         }
     }
 
     private static ClusterException refusal(String file, String key) {
         String shown = key.length() > LONGEST_KEY ? key.substring(0, LONGEST_KEY) + "…" : key;
-        return new ClusterException(
-                file + " says " + shown + ". From a submission in the sandbox no server of this machine "
-                        + "is started with that. Read the file; if it does no harm, grade this submission by itself, with --trust.");
+        return new ClusterException(Message.of(
+                "{0} says {1}. From a submission in the sandbox no server of this machine is started with that. Read the file; if it does no harm, grade this submission by itself, with --trust.",
+                file, shown));
     }
 
     private Optional<byte[]> content(NodeId server, String name) {
