@@ -105,18 +105,18 @@ public final class Retention extends Exercise {
                     .actual("its cleanup.policy includes delete, which removes any record after {0} ms", retention);
         }
         List<String> outdated = evidence.get(Addresses.OUTDATED);
-        long dirty = evidence.get(Addresses.DIRTY_PERCENT);
-        if (outdated.isEmpty() && dirty > 10) {
-            return evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
+        if (!outdated.isEmpty()) {
+            return evidence.expected("an outdated value disappears from {0} within seconds", topic)
                     .see(SETTINGS, topic)
-                    .actual("the cleaner waits until {0}% of it is new", dirty);
+                    .at(Addresses.OUTDATED)
+                    .actual("these keys still have outdated values: {0}", outdated);
         }
-        return outdated.isEmpty()
+        long dirty = evidence.get(Addresses.DIRTY_PERCENT);
+        return dirty <= 10
                 ? pass("the cleaner has removed the outdated values")
-                : evidence.expected("an outdated value disappears from {0} within seconds", topic)
+                : evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
                         .see(SETTINGS, topic)
-                        .at(Addresses.OUTDATED)
-                        .actual("these keys still have outdated values: {0}", outdated);
+                        .actual("the cleaner waits until {0}% of it is new", dirty);
     }
 
     private static Verdict deleted(Evidence evidence) {
