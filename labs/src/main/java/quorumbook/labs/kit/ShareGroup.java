@@ -76,7 +76,8 @@ public final class ShareGroup {
                         : lag(partition).map(String::valueOf).orElse("the share group has acknowledged no record"));
     }
 
-    private Optional<Long> lag(TopicPartition partition) throws ExecutionException, InterruptedException {
+    /** Empty before the first acknowledgement. After simultaneous ones, it can be too high until the next. */
+    public Optional<Long> lag(TopicPartition partition) throws ExecutionException, InterruptedException {
         var offsets = admin.listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec()))
                 .partitionsToOffsetInfo(id)
                 .get();
