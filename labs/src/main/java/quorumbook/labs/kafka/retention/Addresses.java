@@ -82,7 +82,7 @@ final class Addresses {
                         .toList());
     }
 
-    /** From the settings, because a few records are already half of this small topic. */
+    /** Read from the settings. An experiment cannot show it, because this topic is so small that any new records are half of it. */
     private static long dirtyPercent(Bench bench, String topic) throws Exception {
         long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
         double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));

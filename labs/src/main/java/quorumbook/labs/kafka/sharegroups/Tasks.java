@@ -161,7 +161,7 @@ final class Tasks {
 
     /**
      * Acknowledgements that arrive together can be stored out of order, and Kafka 4.3 then reports a lag until the next one
-     * (apache/kafka pull request 23112). So a lag that lasts gets a further task, and another once the locks have expired.
+     * (apache/kafka pull request 23112). While the lag stays above 0, this adds up to two tasks to cause a new acknowledgement.
      */
     private void awaitNoLag(BooleanSupplier excused) throws Exception {
         TopicPartition partition = new TopicPartition(topic, 0);
