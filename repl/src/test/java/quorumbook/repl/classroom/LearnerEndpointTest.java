@@ -7,10 +7,12 @@ import static quorumbook.repl.classroom.Fixtures.TREE;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Endpoints;
 import quorumbook.repl.classroom.protocol.HelpRequest;
@@ -103,6 +107,25 @@ class LearnerEndpointTest {
         assertThat(ana.reconnect().name()).isEqualTo("Ana");
         teacher.clock.advance(Duration.ofSeconds(7));
         assertThat(teacher.join("Ben").reconnect().name()).isEqualTo("Ben");
+    }
+
+    /** Otherwise the client sends its next request on a connection that the server is closing. */
+    @ParameterizedTest
+    @ValueSource(strings = {Endpoints.JOIN, Endpoints.PROGRESS, "/unknown"})
+    void aRefusalBeforeTheBodyArrivesSaysThatTheConnectionCloses(String path) throws Exception {
+        Invitation invitation = teacher.invitation();
+        try (Socket socket = PinnedTrust.clientContext(invitation.pin())
+                .getSocketFactory()
+                .createSocket(invitation.host(), invitation.port())) {
+            socket.setSoTimeout(30_000);
+            String headers = "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n";
+            socket.getOutputStream().write(headers.getBytes(StandardCharsets.UTF_8));
+
+            assertThat(socket.getInputStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .containsPattern("^HTTP/1.1 40[134]")
+                    .contains("Connection: close");
+        }
     }
 
     @Test

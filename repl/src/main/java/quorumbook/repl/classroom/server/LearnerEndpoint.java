@@ -119,7 +119,9 @@ record LearnerEndpoint(
     }
 
     private static void refuse(Context request, RefusedException refusal) {
-        request.status(refusal.status());
+        // Jetty closes a connection whose request was not read to its end, but does not announce that once a response
+        // of known length is written. The client would send its next request there.
+        request.status(refusal.status()).header("Connection", "close");
         if (Refusal.MEDIA_TYPE.equals(request.header("Accept"))) {
             respond(request, Refusal.MEDIA_TYPE, Json.encode(new Refusal(refusal.reason())));
         } else {
