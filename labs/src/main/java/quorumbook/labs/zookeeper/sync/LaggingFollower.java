@@ -73,6 +73,14 @@ record LaggingFollower(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
         expectNoWrite(run, reader);
     }
 
+    void exactText(Case run) throws Exception {
+        String path = run.freshZnode("price") + "/tea";
+        String text = " 12 € ";
+        create(path, text);
+        // The quotes make the spaces visible in a message.
+        reader(run).expect(Call.of("readLatest", path).as("'\"' + {0} + '\"'"), '"' + text + '"');
+    }
+
     void emptyData(Case run) throws Exception {
         String path = run.freshZnode("price");
         Worker reader = reader(run);

@@ -41,7 +41,7 @@ public final class Sync extends Exercise {
     private static void search(Trial trial) throws Exception {
         LaggingFollower follower = LaggingFollower.in(trial);
         trial.search(
-                Search.when(UP_TO_DATE, follower::upToDate, follower::emptyData),
+                Search.when(UP_TO_DATE, follower::upToDate, follower::emptyData, follower::exactText),
                 Search.when(LAGS, follower::lagging).parallelism(1));
     }
 
