@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
@@ -34,11 +34,11 @@ public final class ShareGroup {
 
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Admin admin;
+    private final Bench bench;
     private final String id;
 
-    private ShareGroup(Admin admin, String id) {
-        this.admin = admin;
+    private ShareGroup(Bench bench, String id) {
+        this.bench = bench;
         this.id = id;
     }
 
@@ -59,26 +59,41 @@ public final class ShareGroup {
         ConfigResource settings = new ConfigResource(ConfigResource.Type.GROUP, id);
         KafkaConfigs.set(trial.bench(), settings, "share.auto.offset.reset", "earliest");
         KafkaConfigs.set(trial.bench(), settings, "share.record.lock.duration.ms", LOCK_DURATION.toMillis());
-        ShareGroup group = new ShareGroup(trial.bench().admin(), id);
+        ShareGroup group = new ShareGroup(trial.bench(), id);
         trial.closeAtEnd(group::removeMembers);
         return group;
     }
 
-    /** Waits until the broker has no record of that partition left to deliver, or until {@code excused} holds. */
-    public void awaitNoLag(WorkerGroup workers, TopicPartition partition, Duration timeout, BooleanSupplier excused)
-            throws InterruptedException {
-        workers.await(
-                "the lag",
-                "0",
-                timeout,
-                () -> Eventually.holds(WorkerGroup.POLL_INTERVAL, excused::getAsBoolean)
-                        ? "0"
-                        : lag(partition).map(String::valueOf).orElse("the share group has acknowledged no record"));
+    /**
+     * Waits until the broker has no record of that partition left to deliver, or until {@code excused} holds. The workers have at
+     * least 40 seconds, which lets a record's lock expire twice.
+     *
+     * @param addRecord runs up to twice while the lag stays above 0. Acknowledgements that arrive together can be stored out of order,
+     *     and Kafka 4.3 then reports a lag until the next one (apache/kafka pull request 23112).
+     */
+    public void awaitNoLag(
+            WorkerGroup workers, TopicPartition partition, Trial.Action addRecord, BooleanSupplier excused)
+            throws Exception {
+        Callable<String> lag = () -> Eventually.holds(WorkerGroup.POLL_INTERVAL, excused::getAsBoolean)
+                ? "0"
+                : lag(partition).map(String::valueOf).orElse("the share group has acknowledged no record");
+        for (Duration wait : List.of(Worker.REACTION_TIMEOUT, LOCK_DURATION)) {
+            if (bench.patience()
+                    .holds(
+                            wait,
+                            () -> workers.failedMember().isPresent()
+                                    || lag.call().equals("0"))) {
+                break;
+            }
+            addRecord.run();
+        }
+        workers.await("the lag", "0", Worker.CALL_TIMEOUT, lag);
     }
 
     /** Empty before the first acknowledgement. After simultaneous ones, it can be too high until the next. */
-    public Optional<Long> lag(TopicPartition partition) throws ExecutionException, InterruptedException {
-        var offsets = admin.listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec()))
+    private Optional<Long> lag(TopicPartition partition) throws ExecutionException, InterruptedException {
+        var offsets = bench.admin()
+                .listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec()))
                 .partitionsToOffsetInfo(id)
                 .get();
         return Optional.ofNullable(offsets.get(partition)).flatMap(SharePartitionOffsetInfo::lag);
@@ -88,7 +103,7 @@ public final class ShareGroup {
     private void removeMembers() throws InterruptedException {
         try {
             ShareGroupDescription group = Objects.requireNonNull(
-                    admin.describeShareGroups(List.of(id)).all().get().get(id));
+                    bench.admin().describeShareGroups(List.of(id)).all().get().get(id));
             try (var connection = new BrokerConnection(
                     group.coordinator().host(), group.coordinator().port(), BROKER_TIMEOUT)) {
                 for (ShareMemberDescription member : group.members()) {

@@ -199,7 +199,7 @@ public final class WorkerGroup {
         trial.continueIf(met);
     }
 
-    private Optional<Worker> failedMember() {
+    Optional<Worker> failedMember() {
         return members.stream().filter(member -> member.failure().isPresent()).findFirst();
     }
 

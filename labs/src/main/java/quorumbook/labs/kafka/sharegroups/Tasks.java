@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -24,8 +23,6 @@ import quorumbook.labs.kit.WorkerGroup;
 final class Tasks {
     private static final int BATCH = 5;
     private static final int ATTEMPTS = 5;
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final Call WORKING = RecordHandler.failing(List.of(), Map.of());
 
@@ -159,25 +156,9 @@ final class Tasks {
                 "these have left the queue, and are not done: {0}");
     }
 
-    /**
-     * Acknowledgements that arrive together can be stored out of order, and Kafka 4.3 then reports a lag until the next one
-     * (apache/kafka pull request 23112). While the lag stays above 0, this adds up to two tasks to cause a new acknowledgement.
-     */
     private void awaitNoLag(BooleanSupplier excused) throws Exception {
-        TopicPartition partition = new TopicPartition(topic, 0);
-        for (Duration wait : List.of(Worker.REACTION_TIMEOUT, ShareGroup.LOCK_DURATION)) {
-            if (run.bench()
-                    .patience()
-                    .holds(
-                            wait,
-                            () -> Eventually.holds(POLL_INTERVAL, excused::getAsBoolean)
-                                    || (!crashed && first.failure().isPresent())
-                                    || group.lag(partition).equals(Optional.of(0L)))) {
-                break;
-            }
-            run.step("more records arrive", () -> append(1));
-        }
-        group.awaitNoLag(workers, partition, Worker.CALL_TIMEOUT, excused);
+        group.awaitNoLag(
+                workers, new TopicPartition(topic, 0), () -> run.step("more records arrive", () -> append(1)), excused);
     }
 
     private void start(Worker worker, Call handler) throws Exception {
