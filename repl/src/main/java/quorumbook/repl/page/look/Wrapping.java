@@ -11,6 +11,7 @@ import java.util.List;
 final class Wrapping {
     private static final int NARROWEST = 4;
     private static final int JOINER = 0x200d;
+    private static final String SEPARATORS = "(.,/";
     private static final String CLOSING = "，。、；：？！）」』】》〉”’…～·,.;:?!)]}%";
     private static final String OPENING = "（「『【《〈“‘([{";
 
@@ -92,13 +93,23 @@ final class Wrapping {
                 if (points[i] == ' ') {
                     return i;
                 }
-                return lastBreak > start ? lastBreak : Math.max(i, start + 1);
+                return lastBreak > start ? lastBreak : endInsideWord(start, Math.max(i, start + 1));
             }
             if (mayBreakAfter(i) && !isBlank(start, i + 1)) {
                 lastBreak = i + 1;
             }
         }
         return points.length;
+    }
+
+    /** A call or a path that is wider than the row is easier to read if the names in it stay whole. */
+    private int endInsideWord(int start, int limit) {
+        for (int end = limit; end > (start + limit) / 2; end--) {
+            if (SEPARATORS.indexOf(points[end - 1]) >= 0) {
+                return end;
+            }
+        }
+        return limit;
     }
 
     private boolean mayBreakAfter(int i) {

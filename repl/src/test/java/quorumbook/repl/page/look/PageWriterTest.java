@@ -89,6 +89,14 @@ class PageWriterTest {
     }
 
     @Test
+    void aCallThatIsWiderThanTheRowBreaksBetweenItsNames() {
+        Page page = Page.of(Span.plain("producer.sendOffsetsToTransaction(offsets, metadata)"));
+
+        assertThat(new PageWriter(BARE).text(page, 40))
+                .isEqualTo("producer.sendOffsetsToTransaction(\noffsets, metadata)\n");
+    }
+
+    @Test
     void coloursAddNothingButEscapeSequences() throws IOException {
         Page page = failure();
         String coloured = new PageWriter(COLOURED).text(page, 60);
