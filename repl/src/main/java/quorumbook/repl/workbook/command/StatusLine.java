@@ -3,7 +3,7 @@ package quorumbook.repl.workbook.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import quorumbook.labs.observe.Role;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
@@ -26,15 +26,15 @@ final class StatusLine {
     }
 
     private static Span span(ServerSight sight) {
-        return new Span(Sights.role(sight).tone(), Texts.of("{0} {1}", sight.node(), word(sight.role())));
+        return new Span(Sights.role(sight).tone(), Texts.of("{0} {1}", sight.node(), word(sight)));
     }
 
     /** Short, so that five servers fit in 80 columns. */
-    private static String word(Role role) {
-        return switch (role) {
-            case ACTIVE_CONTROLLER -> "controller";
+    private static String word(ServerSight sight) {
+        return switch (sight.role()) {
+            case ACTIVE_CONTROLLER -> sight.node().kind() == NodeId.Kind.CONTROLLER ? Texts.of("active") : "controller";
             case CONTROLLER -> Texts.of("standby");
-            default -> Sights.word(role);
+            default -> Sights.word(sight.role());
         };
     }
 }
