@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.repl.course.Book;
@@ -17,7 +18,7 @@ final class Answers {
             Path.of(System.getProperty("quorumbook.home")).toAbsolutePath().normalize();
     static final Path FOLDER = HOME.resolve("answers");
     static final Book BOOK = Book.in(HOME);
-    static final Recordings RECORDINGS = Recordings.ofProject(HOME);
+    static final Recordings RECORDINGS = Recordings.of(Optional.empty());
 
     private Answers() {}
 

@@ -61,7 +61,7 @@ final class LiveRuns {
         buildLearnerArchives();
         try (Program program = Program.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
             new LiveProof(program, Answers.BOOK, Integer.getInteger("benches", Jobs.here())).run(answers, live -> {
-                ProofResult result = live.withLessonLinesCompared();
+                ProofResult result = Answers.RECORDINGS.compare(live);
                 System.out.printf(
                         "%-10s  %-75s  %5.1f s  %s %s%n",
                         runtime,

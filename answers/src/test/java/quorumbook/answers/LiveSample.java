@@ -66,12 +66,13 @@ final class LiveSample {
         return left;
     }
 
-    /** A change to trial code shows here too, because it needs new recordings. */
+    /** A changed trial needs no new recordings, so only a live run tests it. Its package is its id without hyphens. */
     private boolean isOfAChangedExercise(LiveTest test) {
         return test.exercise()
                 .filter(id -> changedFiles.stream()
-                        .anyMatch(
-                                file -> file.startsWith("answers/" + id + "/") || file.equals("lessons/" + id + ".md")))
+                        .anyMatch(file -> file.startsWith("answers/" + id + "/")
+                                || file.equals("lessons/" + id + ".md")
+                                || file.startsWith("labs/src/main/java/quorumbook/labs/" + id.replace("-", "") + "/")))
                 .isPresent();
     }
 

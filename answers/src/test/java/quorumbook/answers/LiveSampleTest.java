@@ -90,6 +90,16 @@ class LiveSampleTest {
     }
 
     @Test
+    void hasAllAnswersOfAnExerciseWhoseJavaHasChanged() {
+        LiveSample sample = sample("a commit", "labs/src/main/java/quorumbook/labs/zookeeper/nodekinds/NodeKinds.java");
+
+        assertThat(ALL)
+                .filteredOn(test -> test.name().startsWith("zookeeper/node-kinds/"))
+                .isNotEmpty()
+                .isSubsetOf(sample.reasons().keySet());
+    }
+
+    @Test
     void staysWithinItsBudgetsWhenEverythingHasChanged() {
         LiveSample sample =
                 sample("a commit", ALL.stream().map(LiveTest::file).distinct().toArray(String[]::new));

@@ -24,8 +24,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * The base class of an exercise. The constructor says what the lab does, and {@link #checks()} says what must hold. They are
- * separate so that a change to a check needs no new recordings.
+ * The base class of an exercise. The constructor says what the lab does, and {@link #checks()} says what must hold.
  *
  * <pre>{@code
  * public final class Shelf extends Exercise {
@@ -78,13 +77,28 @@ public abstract class Exercise implements Lab {
         return List.of();
     }
 
+    /** See {@link Builder#revision}. Each map of {@link #earlierJudges} counts as an earlier revision too. */
+    public final int revision() {
+        return Math.max(definition.revision, earlierJudges().size() + 1);
+    }
+
+    /** The revision of the exercise that has written this history. */
+    public static int revisionOf(History history) {
+        return Evidence.of(history)
+                .lastTrial()
+                .find(Trial.REVISION)
+                .filter(text -> text.matches("\\d{1,9}"))
+                .map(Integer::parseInt)
+                .orElse(1);
+    }
+
     @Override
     public List<Check> checksFor(History history) {
         Evidence evidence = Evidence.of(history);
-        String revision = evidence.lastTrial().find(Trial.REVISION).orElse("1");
+        int revision = revisionOf(history);
         List<Map<String, Judge>> earlier = earlierJudges();
         Map<String, Judge> judges = IntStream.range(0, earlier.size())
-                .filter(index -> revision.equals(Integer.toString(index + 1)))
+                .filter(index -> revision == index + 1)
                 .mapToObj(earlier::get)
                 .findFirst()
                 .orElse(Map.of());
@@ -128,6 +142,7 @@ public abstract class Exercise implements Lab {
         private Set<Capability> demands = Set.of();
         private UnaryOperator<Given.Drawing> given = draw -> draw;
         private int workers;
+        private int revision = 1;
         private Procedure procedure = (lab, bench) -> bench.history();
 
         private Builder(LabId id) {
@@ -138,6 +153,15 @@ public abstract class Exercise implements Lab {
         public Builder on(ClusterSpec shape, Capability... needed) {
             cluster = shape;
             demands = Set.of(needed);
+            return this;
+        }
+
+        /**
+         * Raise this when the checks can no longer judge the histories that the exercise has written so far. All of its recordings
+         * are then stale. The default is 1.
+         */
+        public Builder revision(int number) {
+            revision = number;
             return this;
         }
 
@@ -245,7 +269,15 @@ public abstract class Exercise implements Lab {
 
     @Override
     public final History trial(Bench bench) throws Exception {
-        return definition.procedure.run(this, bench);
+        History history = definition.procedure.run(this, bench);
+        if (revisionOf(history) == revision()) {
+            return history;
+        }
+        // A trial notes the revision when it begins. An inspection has no such beginning.
+        Event note = Trial.REVISION.event(bench.clock().instant(), Integer.toString(revision()));
+        return new History(
+                history.given(),
+                Stream.concat(history.events().stream(), Stream.of(note)).toList());
     }
 
     @Override

@@ -47,7 +47,7 @@ public sealed class Trial permits Case {
 
     public static final Note<End> END = Note.choice("trial ended", End.class);
 
-    /** Absent in the first revision; see {@link Exercise#earlierJudges}. */
+    /** Absent in the first revision; see {@link Exercise.Builder#revision}. */
     static final Note<String> REVISION = Note.text("trial revision");
 
     /** The compiler's message, if the scenario called something that the learner has not defined. */
@@ -107,8 +107,8 @@ public sealed class Trial permits Case {
     static History run(Lab lab, Bench bench, Exercise.Step<Trial> scenario) throws Exception {
         Trial trial = new Trial(lab, bench);
         trial.note(NUMBER, Integer.toString(trial.number));
-        if (lab instanceof Exercise exercise && !exercise.earlierJudges().isEmpty()) {
-            trial.note(REVISION, Integer.toString(exercise.earlierJudges().size() + 1));
+        if (lab instanceof Exercise exercise && exercise.revision() > 1) {
+            trial.note(REVISION, Integer.toString(exercise.revision()));
         }
         try (AutoCloseable cleanUp = trial::close) {
             trial.note(END, trial.play(scenario));

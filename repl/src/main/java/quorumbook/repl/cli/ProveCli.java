@@ -97,7 +97,7 @@ final class ProveCli implements Callable<Integer> {
         requireFittingOptions();
         Places places = Places.ofThisUser();
         Book book = Quorumbook.book(spec);
-        Recordings recordings = Recordings.of(places.home(), book.course());
+        Recordings recordings = Recordings.of(book.course());
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         book.course()
                 .map(UnsupportedImports::warnings)
@@ -193,9 +193,7 @@ final class ProveCli implements Callable<Integer> {
                     .run(
                             answers,
                             live -> show.accept(
-                                    record
-                                            ? recorded(live, recordings, program.places())
-                                            : live.withLessonLinesCompared()));
+                                    record ? recorded(live, recordings, program.places()) : recordings.compare(live)));
             return true;
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);

@@ -100,8 +100,7 @@ class SecondReleaseDataTest {
     void theCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
         Book book = Book.of(places(), Optional.of(copy("course")));
         // The servers of that release: a newer version rightly makes a recording stale.
-        Recordings recordings =
-                new Recordings(Recordings.of(HOME, book.course()).trials(), new Versions("3.9.6", "4.3.1", "3.9.2"));
+        Recordings recordings = new Recordings(new Versions("3.9.6", "4.3.1", "3.9.2"));
 
         assertThat(Stream.of("shop/opening", "shop/tickets")
                         .map(LessonId::of)

@@ -41,7 +41,7 @@ public record ProofResult(Answer answer, Status status, String detail, Optional<
     }
 
     /** For a live run: also requires that the lines of the lesson which fail are the approved ones. */
-    public ProofResult withLessonLinesCompared() {
+    ProofResult withLessonLinesCompared() {
         return run.filter(live -> isAsDeclared())
                 .flatMap(live -> ApprovedPage.differenceInLessonErrors(answer, live))
                 .map(difference -> with(Status.DIFFERS, difference))

@@ -7,13 +7,12 @@ import java.util.TreeMap;
 /** A stored live run, with the inputs that it was made from. */
 public record Recording(Inputs inputs, AnswerRun run) {
     /**
-     * What a run depends on. When one of them changes, the recording is stale.
+     * What a run depends on. When one of them changes, the recording is stale. The exercise's revision is in the history.
      *
      * @param answer see {@link Answer#digest()}
-     * @param trial see {@link TrialDigests}
      * @param servers the version of each kind of server in the exercise's cluster
      */
-    public record Inputs(String answer, String trial, Map<String, String> servers) {
+    public record Inputs(String answer, Map<String, String> servers) {
         public Inputs {
             servers = new TreeMap<>(servers);
         }
@@ -22,9 +21,6 @@ public record Recording(Inputs inputs, AnswerRun run) {
         Optional<String> changeTo(Inputs now) {
             if (!answer.equals(now.answer)) {
                 return Optional.of("the answer has changed");
-            }
-            if (!trial.equals(now.trial)) {
-                return Optional.of("the exercise's trial code has changed");
             }
             return servers.equals(now.servers)
                     ? Optional.empty()

@@ -2,7 +2,6 @@ package quorumbook.repl.grading.prove;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,21 +9,21 @@ import java.util.stream.Collectors;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Exercise;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.prove.ProofResult.Status;
 
 /** Stores live runs beside their answers, and judges them again without servers. */
-public record Recordings(TrialDigests trials, Versions versions, String command) {
+public record Recordings(Versions versions, String command) {
 
-    public Recordings(TrialDigests trials, Versions versions) {
-        this(trials, versions, "./quorumbook prove");
+    public Recordings(Versions versions) {
+        this(versions, "./quorumbook prove");
     }
 
     /** For the built-in exercises and those of the course, if there is one. */
-    public static Recordings of(Path home, Optional<CourseFolder> course) {
+    public static Recordings of(Optional<CourseFolder> course) {
         return new Recordings(
-                new TrialDigests(home.resolve("labs/src/main/java"), course),
                 Versions.built(),
                 "./quorumbook prove"
                         + course.map(own -> " --course \"" + own.root() + "\"").orElse(""));
@@ -32,11 +31,6 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
 
     /** Recordings are committed, so one that grows without bound must be noticed. */
     static final int MAX_KILOBYTES = 256;
-
-    /** For the built-in exercises of the checkout in that folder. */
-    public static Recordings ofProject(Path home) {
-        return of(home, Optional.empty());
-    }
 
     /**
      * Stores a live run if it came out as declared. Otherwise the recording that is there stays.
@@ -87,7 +81,8 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
         } catch (IOException e) {
             return stale(answer, "%s cannot be read (%s).".formatted(answer.recordingFile(), e.getMessage()));
         }
-        Optional<String> change = recording.inputs().changeTo(inputs(answer));
+        Optional<String> change =
+                recording.inputs().changeTo(inputs(answer)).or(() -> revisionChange(answer, recording));
         if (change.isPresent()) {
             return stale(answer, "The recording is stale: %s.".formatted(change.get()));
         }
@@ -102,6 +97,41 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
                         "%s\nIf the new text is right, run:\n%s %s --replay --approve"
                                 .formatted(difference, command, answer.lab().id())))
                 .orElse(result);
+    }
+
+    /**
+     * Compares a live run with the approved page's failing lesson lines, and with the recording. Other verdicts or phases than the
+     * recording's are a remark, not a failure: where a wrong answer fails first can depend on timing.
+     */
+    public ProofResult compare(ProofResult live) {
+        ProofResult result = live.withLessonLinesCompared();
+        if (!result.isAsDeclared()) {
+            return result;
+        }
+        Answer answer = live.answer();
+        return replay(answer)
+                .run()
+                .flatMap(recorded -> RunComparison.difference(
+                        answer.lab(), live.run().orElseThrow().history(), recorded.history()))
+                .map(difference -> result.with(
+                        Status.AS_DECLARED,
+                        "%s\n%s If the trial has changed, renew the recording with:\n%s %s --answer %s --record --approve"
+                                .formatted(
+                                        result.detail(),
+                                        difference,
+                                        command,
+                                        answer.lab().id(),
+                                        answer.name())
+                                .strip()))
+                .orElse(result);
+    }
+
+    private static Optional<String> revisionChange(Answer answer, Recording recording) {
+        int recorded = Exercise.revisionOf(recording.run().history());
+        int current = answer.lab() instanceof Exercise exercise ? exercise.revision() : recorded;
+        return recorded == current
+                ? Optional.empty()
+                : Optional.of("it is of revision %d, and the exercise is now at %d".formatted(recorded, current));
     }
 
     /** Writes the page of a wrong answer from its recording, if that is current and the answer is caught as declared. */
@@ -125,6 +155,6 @@ public record Recordings(TrialDigests trials, Versions versions, String command)
                 .map(NodeSpec::software)
                 .distinct()
                 .collect(Collectors.toMap(software -> software.name().toLowerCase(Locale.ROOT), versions::of));
-        return new Recording.Inputs(answer.digest(), trials.of(answer.lab()), servers);
+        return new Recording.Inputs(answer.digest(), servers);
     }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Bench;
@@ -27,7 +26,7 @@ import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Exercise;
 import quorumbook.repl.grading.prove.ProofResult.Status;
 
 class RecordingsTest {
@@ -69,20 +68,19 @@ class RecordingsTest {
         }
     }
 
-    @BeforeEach
-    void writeTheTrialsSource() throws IOException {
-        writeTrial(1);
-    }
+    private static final class Revised extends Exercise {
+        Revised(int revision) {
+            super(named("zookeeper/toy").revision(revision));
+        }
 
-    private void writeTrial(int rounds) throws IOException {
-        AtomicFiles.write(
-                folder.resolve("src/quorumbook/repl/grading/prove/RecordingsTest.java"),
-                "package quorumbook.repl.grading.prove; class RecordingsTest { static class Toy { int rounds = %d; } }"
-                        .formatted(rounds));
+        @Override
+        public List<Check> checks() {
+            return new Toy(RecordingsTest::isGood).checks();
+        }
     }
 
     private Recordings recordings(Versions versions) {
-        return new Recordings(new TrialDigests(folder.resolve("src")), versions);
+        return new Recordings(versions);
     }
 
     private Recordings recordings() {
@@ -152,11 +150,44 @@ class RecordingsTest {
     }
 
     @Test
-    void isStaleWhenTheTrialChanges() throws IOException {
+    void isStaleWhenTheExerciseDeclaresAnotherRevision() {
         store("bad");
-        writeTrial(2);
 
-        assertStale(recordings().replay(wrong()), "trial code has changed");
+        assertThat(recordings().replay(wrong(new Revised(1))).status()).isEqualTo(Status.AS_DECLARED);
+        assertStale(recordings().replay(wrong(new Revised(2))), "it is of revision 1, and the exercise is now at 2");
+    }
+
+    @Test
+    void aLiveRunSaysWhenItsPhasesDifferFromTheRecording() {
+        Answer answer = wrong();
+        recordings().store(inPhase(answer, "a reply is lost"), NAMES);
+
+        assertThat(recordings().compare(inPhase(answer, "a reply is lost")).detail())
+                .isEmpty();
+        assertThat(recordings().compare(inPhase(answer, "a request is lost")).detail())
+                .contains("different phases: [a request is lost] now, and [a reply is lost] then")
+                .contains("zookeeper/toy --answer typo --record");
+    }
+
+    @Test
+    void aLiveRunAndARecordingAreComparedByEveryVerdict() {
+        Lab lab = wrong().lab();
+        History good = live(wrong(), "good").run().orElseThrow().history();
+        History bad = live(wrong(), "bad").run().orElseThrow().history();
+
+        assertThat(RunComparison.difference(lab, good, bad).orElseThrow())
+                .contains("[is-good=pass] now, and [is-good=fail] then");
+    }
+
+    private static ProofResult inPhase(Answer answer, String phase) {
+        History history = new History(
+                Given.from(1).done(),
+                List.of(new Event.Phase(Instant.EPOCH, phase), new Event.Noted(Instant.EPOCH, "value", "bad")));
+        return ProofResult.of(answer, new AnswerRun("processes", Duration.ofSeconds(2), List.of(), history));
+    }
+
+    private Answer wrong(Lab lab) {
+        return new Answer(lab, "typo", folder, "", "", 1, new Expectation.CaughtBy("is-good"));
     }
 
     @Test
