@@ -17,15 +17,24 @@ import quorumbook.labs.Report;
 import quorumbook.labs.history.HistoryFile;
 
 /**
- * A stored receipt must replay to its stored verdict, although the trial has changed since. Each entry of the archive has the verdicts
+ * A stored receipt must replay to its stored verdict, although the trial has changed since. Each entry of an archive has the verdicts
  * that the release gave to an answer in its first line, and then the history.
  */
 class ReleasedHistoriesTest {
     @TestFactory
-    Stream<DynamicTest> everyCheckJudgesAReleasedHistoryAsTheReleaseDid() throws IOException {
+    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheSecondReleaseAsItDid() throws IOException {
+        return tests("8234cac7");
+    }
+
+    @TestFactory
+    Stream<DynamicTest> everyCheckJudgesAHistoryOfTheThirdReleaseAsItDid() throws IOException {
+        return tests("a9e9ec1a");
+    }
+
+    private static Stream<DynamicTest> tests(String release) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (ZipFile zip = new ZipFile(Answers.FOLDER
-                .resolve("src/test/resources/released/histories-8234cac7.zip")
+                .resolve("src/test/resources/released/histories-" + release + ".zip")
                 .toFile())) {
             for (Lab lab : Answers.selectedLabs()) {
                 for (ZipEntry entry : zip.stream()
