@@ -84,7 +84,7 @@ enum Rule {
                     .that()
                     .resideOutsideOfPackages(
                             // the sandbox shares the Docker client
-                            "quorumbook.labs.sandbox..",
+                            "quorumbook.labs.sandbox.container..",
                             "quorumbook.labs.cluster.process..",
                             "quorumbook.labs.cluster.container..")
                     .should()
@@ -182,7 +182,8 @@ enum Rule {
     ONLY_CONTAINERS_KNOW_TESTCONTAINERS(
             noClasses()
                     .that()
-                    .resideOutsideOfPackages("quorumbook.labs.cluster.container..", "quorumbook.labs.sandbox..")
+                    .resideOutsideOfPackages(
+                            "quorumbook.labs.cluster.container..", "quorumbook.labs.sandbox.container..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava.."),

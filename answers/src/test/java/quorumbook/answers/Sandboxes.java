@@ -2,10 +2,10 @@ package quorumbook.answers;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.sandbox.SandboxProvider;
 
 /** Whether submissions can be run in a sandbox on this machine, and what their servers run in then. */
 final class Sandboxes {
@@ -14,7 +14,7 @@ final class Sandboxes {
     /** Why there is none here, if there is none. */
     static Optional<String> missing() {
         try {
-            Cells.need();
+            SandboxProvider.need();
             return Optional.empty();
         } catch (ClusterException e) {
             return Optional.of(String.valueOf(e.getMessage()));

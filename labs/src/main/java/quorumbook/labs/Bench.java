@@ -32,7 +32,7 @@ import quorumbook.labs.history.Journal;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.text.Texts;
 
-/** What a lab works with during one attempt: the cluster, the given values, clients of our own, what has happened so far. */
+/** The context of one attempt: the cluster, the given values, the lab's own clients and the events recorded so far. */
 public final class Bench implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 

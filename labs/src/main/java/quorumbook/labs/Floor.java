@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * What an exercise has to wait for, whoever does it: the time-outs that servers and clients are configured with, the silences
- * in which somebody could still break a claim, and the steps that follow one another.
+ * The minimum duration of an exercise: the configured timeouts, quiet periods and sequential steps that any solution has to
+ * wait for.
  *
  * @param waits by what is waited for
  * @param steps how often each is taken; of those that are taken at the same time, one counts

@@ -10,8 +10,8 @@ import quorumbook.labs.await.Pace;
 import quorumbook.labs.history.Waited;
 
 /**
- * Waits for something of the learner's, and knows in the end whether the machine left them a chance. What is noted because
- * it ran out is noted with {@link #waited}. For one thread.
+ * Waits for the learner's program with a timeout, and measures whether the machine gave it enough processor time.
+ * Record a timeout together with {@link #waited}. Not thread-safe.
  */
 public final class Patience {
     private static final int MOST_TIMES = 10;

@@ -19,7 +19,7 @@ import quorumbook.agent.Passage.Kind;
  */
 final class Doors {
     private final FrameOutput frames;
-    private final Map<Integer, Strand> strands = new ConcurrentHashMap<>();
+    private final Map<Integer, TunnelStream> tunnels = new ConcurrentHashMap<>();
     private final AtomicInteger calls = new AtomicInteger();
     // Touched by the thread that hears frames alone.
     private final Map<String, ServerSocket> open = new HashMap<>();
@@ -34,9 +34,9 @@ final class Doors {
             open(new String(passage.content(), StandardCharsets.UTF_8));
             return;
         }
-        Strand strand = strands.get(passage.strand());
-        if (strand != null) {
-            strand.heard(passage);
+        TunnelStream tunnel = tunnels.get(passage.tunnel());
+        if (tunnel != null) {
+            tunnel.heard(passage);
         }
     }
 
@@ -87,10 +87,10 @@ final class Doors {
     private void connect(Socket caller, String address) throws IOException {
         caller.setTcpNoDelay(true);
         int number = calls.incrementAndGet();
-        Strand strand = new Strand(number, frames, () -> strands.remove(number));
-        strands.put(number, strand);
+        TunnelStream tunnel = new TunnelStream(number, frames, () -> tunnels.remove(number));
+        tunnels.put(number, tunnel);
         byte[] called = address.getBytes(StandardCharsets.UTF_8);
         frames.write(Channel.PASSAGE, new Passage(Kind.CALL, number, called).bytes());
-        strand.begin(caller);
+        tunnel.begin(caller);
     }
 }

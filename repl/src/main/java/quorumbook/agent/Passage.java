@@ -7,9 +7,9 @@ import java.util.Arrays;
 /**
  * What travels for one connection through the frames.
  *
- * @param strand which connection, by the number that the caller gave it
+ * @param tunnel which connection, by the number that the caller gave it
  */
-public record Passage(Kind kind, int strand, byte[] content) {
+public record Passage(Kind kind, int tunnel, byte[] content) {
     private static final int HEAD = 1 + Integer.BYTES;
 
     /** What is said of a connection. */
@@ -28,21 +28,21 @@ public record Passage(Kind kind, int strand, byte[] content) {
         RESET
     }
 
-    static Passage of(Kind kind, int strand) {
-        return new Passage(kind, strand, new byte[0]);
+    static Passage of(Kind kind, int tunnel) {
+        return new Passage(kind, tunnel, new byte[0]);
     }
 
-    static Passage taken(int strand, int bytes) {
+    static Passage taken(int tunnel, int bytes) {
         return new Passage(
                 Kind.TAKEN,
-                strand,
+                tunnel,
                 ByteBuffer.allocate(Integer.BYTES).putInt(bytes).array());
     }
 
     public byte[] bytes() {
         return ByteBuffer.allocate(HEAD + content.length)
                 .put((byte) kind.ordinal())
-                .putInt(strand)
+                .putInt(tunnel)
                 .put(content)
                 .array();
     }
@@ -53,8 +53,8 @@ public record Passage(Kind kind, int strand, byte[] content) {
         if (payload.length < HEAD || payload[0] < 0 || payload[0] >= kinds.length) {
             throw new IOException("no passage");
         }
-        int strand = ByteBuffer.wrap(payload, 1, Integer.BYTES).getInt();
-        return new Passage(kinds[payload[0]], strand, Arrays.copyOfRange(payload, HEAD, payload.length));
+        int tunnel = ByteBuffer.wrap(payload, 1, Integer.BYTES).getInt();
+        return new Passage(kinds[payload[0]], tunnel, Arrays.copyOfRange(payload, HEAD, payload.length));
     }
 
     int number() throws IOException {

@@ -76,7 +76,7 @@ final class Training {
                 "ACCESSIBLE", "");
         try (MadeTerminal terminal = MadeTerminal.open()) {
             NativeLibrary.keepIn(archive.place().resolveSibling("native"));
-            new Typist(terminal.picture(), terminal.keyboard()).type(TYPED);
+            new ScriptedInput(terminal.picture(), terminal.keyboard()).type(TYPED);
             return Trainee.run(trainee, terminal.file(), environment, PATIENCE) ? 0 : UNTRAINED;
         } finally {
             Folders.delete(folder);

@@ -3,11 +3,11 @@ package quorumbook.labs.cell;
 import java.util.Map;
 
 /**
- * A folder that is at the same place in each cell of one stranger's. It holds little, and outlives the cells: what a program
+ * A folder that is at the same place in each sandbox of one stranger's. It holds little, and outlives the sandboxes: what a program
  * has written there is there after its end.
  */
 public interface Shelf extends AutoCloseable {
-    /** By which those who open cells know it. */
+    /** By which those who open sandboxes know it. */
     String id();
 
     /**

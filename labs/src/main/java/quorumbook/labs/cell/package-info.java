@@ -1,6 +1,5 @@
 /**
- * A place for a program of a stranger's: a running JVM with its three streams that can be frozen, ended and asked why it
- * ended, wherever it runs. Knows nothing of what runs there or of who provides the place.
+ * The folder that a submission's sandboxes share. It is apart from {@code labs.sandbox} because {@code Bench} exposes it.
  */
 @NullMarked
 package quorumbook.labs.cell;

@@ -1,9 +1,6 @@
 package quorumbook.labs.cluster;
 
-/**
- * How the same servers are started without us, for comparisons. No choice of runtime leads here: only {@code bench} asks a
- * backend for its rival.
- */
+/** Starts the same servers without Quorumbook, as a baseline for benchmarks. Only {@code bench} uses it. */
 public interface Rival {
     /** What it is, for a table: {@code "flags of the official start scripts"}. */
     String words();

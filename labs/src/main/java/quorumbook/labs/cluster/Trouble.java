@@ -1,8 +1,8 @@
 package quorumbook.labs.cluster;
 
 /**
- * Something went wrong that nobody who works with the cluster has caused or could have avoided: what was left undone by it
- * says nothing of them. A verb that makes no sense as things are is none.
+ * An infrastructure failure that the learner did not cause, and that must not count against them. A refused operation,
+ * such as stopping a stopped node, is a plain {@link ClusterException}.
  */
 public class Trouble extends ClusterException {
     private static final long serialVersionUID = 1L;

@@ -16,7 +16,7 @@ final class ClientConnection {
 
     private final Socket client;
     private final Socket server;
-    private final Gate gate;
+    private final FrameRules rules;
     private final Conversation conversation;
     private final BlockingQueue<Parcel> forth = new LinkedBlockingQueue<>();
     private final BlockingQueue<Parcel> back = new LinkedBlockingQueue<>();
@@ -34,10 +34,10 @@ final class ClientConnection {
         void run() throws IOException, InterruptedException;
     }
 
-    ClientConnection(Socket client, Socket server, Gate gate, Conversation conversation) {
+    ClientConnection(Socket client, Socket server, FrameRules rules, Conversation conversation) {
         this.client = client;
         this.server = server;
-        this.gate = gate;
+        this.rules = rules;
         this.conversation = conversation;
     }
 
@@ -66,7 +66,7 @@ final class ClientConnection {
                 LOG.debug("closed either way", e);
             }
         }
-        gate.wake();
+        rules.wake();
     }
 
     private void thread(String what, Work work) {
@@ -128,7 +128,7 @@ final class ClientConnection {
     private void write(BlockingQueue<Parcel> queue, Socket to) throws IOException, InterruptedException {
         OutputStream out = to.getOutputStream();
         for (Parcel parcel = queue.take(); !parcel.isEnd(); parcel = queue.take()) {
-            gate.pass(parcel.nanos(), this::isOver);
+            rules.pass(parcel.nanos(), this::isOver);
             if (over) {
                 // hangUp may not have closed the socket yet, and a held or delayed frame must not get through.
                 return;

@@ -31,13 +31,13 @@ public final class ClientLink implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     /** What the link is doing, and how it proves afterwards that it did; empty: it did not. */
-    private record Disturbance(String words, Function<Gate, Optional<String>> bite) {}
+    private record Disturbance(String words, Function<FrameRules, Optional<String>> bite) {}
 
     private final NodeId node;
     private final Endpoint target;
     private final ServerSocket door;
-    private final Gate gate = new Gate();
-    private final Function<Gate, Conversation> conversation;
+    private final FrameRules rules = new FrameRules();
+    private final Function<FrameRules, Conversation> conversation;
     private final AtomicLong refusals = new AtomicLong();
     private final AtomicLong accepted = new AtomicLong();
     private volatile boolean disconnected;
@@ -45,14 +45,15 @@ public final class ClientLink implements AutoCloseable {
     private final List<ClientConnection> connections = new ArrayList<>();
     private Optional<Disturbance> disturbance = Optional.empty();
 
-    private ClientLink(NodeId node, Endpoint target, ServerSocket door, Function<Gate, Conversation> conversation) {
+    private ClientLink(
+            NodeId node, Endpoint target, ServerSocket door, Function<FrameRules, Conversation> conversation) {
         this.node = node;
         this.target = target;
         this.door = door;
         this.conversation = conversation;
     }
 
-    static ClientLink open(NodeId node, Endpoint target, Function<Gate, Conversation> conversation) {
+    static ClientLink open(NodeId node, Endpoint target, Function<FrameRules, Conversation> conversation) {
         try {
             return new ClientLink(
                     node, target, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversation);
@@ -79,7 +80,7 @@ public final class ClientLink implements AutoCloseable {
     /** Hangs up on everybody, and on whoever calls from now on. */
     public Proof cut() {
         disturb(new Disturbance(LinkVerb.CUT_FROM_CLIENTS.id(), nothing -> Optional.of("calls were refused")));
-        gate.cut();
+        rules.cut();
         int ended = hangUpAll();
         try {
             return proof(LinkVerb.CUT_FROM_CLIENTS.id(), Texts.of("{0} connections ended", ended), refusal());
@@ -95,13 +96,13 @@ public final class ClientLink implements AutoCloseable {
         disturb(new Disturbance(
                 LinkVerb.CUT_FROM_SESSION.id(),
                 done -> Optional.of(Texts.of("{0} calls for it were in vain", done.callsInVain()))));
-        gate.keepOff(session);
+        rules.keepOff(session);
         return proof(LinkVerb.CUT_FROM_SESSION.id(), Texts.of("{0} connections ended", hangUpAll()));
     }
 
     /** How often somebody has called in vain to go on with the session that is kept off now. */
     public long callsInVain() {
-        return gate.callsInVain();
+        return rules.callsInVain();
     }
 
     /** Keeps what is said in both directions until the link passes again. */
@@ -110,7 +111,7 @@ public final class ClientLink implements AutoCloseable {
                 "held",
                 done -> Optional.of(Texts.of("{0} frames were held", done.heldFrames()))
                         .filter(words -> done.heldFrames() > 0)));
-        gate.hold();
+        rules.hold();
         return proof(LinkVerb.HELD.id(), Texts.of("{0} connections of clients are held from now on", open()));
     }
 
@@ -120,7 +121,7 @@ public final class ClientLink implements AutoCloseable {
                 "delayed",
                 done -> Optional.of(Texts.of("{0} frames were delayed by {1} ms", done.delayedFrames(), by.toMillis()))
                         .filter(words -> done.delayedFrames() > 0)));
-        gate.delay(by);
+        rules.delay(by);
         return proof(LinkVerb.DELAYED.id(), Texts.of("{0} connections of clients are delayed from now on", open()));
     }
 
@@ -134,7 +135,7 @@ public final class ClientLink implements AutoCloseable {
         disturb(new Disturbance(
                 "lost",
                 done -> done.losses().stream().findFirst().map(words -> Texts.of("{0}; nobody was told", words))));
-        gate.want(kind, below, Gate.Fate.LOST);
+        rules.want(kind, below, FrameRules.Fate.LOST);
         return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be lost", about(kind, below)));
     }
 
@@ -146,7 +147,7 @@ public final class ClientLink implements AutoCloseable {
     public Proof loseNextRequest(RequestKind kind, String below) {
         requireAskable(kind, below);
         disturb(new Disturbance("lost", done -> done.losses().stream().findFirst()));
-        gate.want(kind, below, Gate.Fate.NEVER_ARRIVES);
+        rules.want(kind, below, FrameRules.Fate.NEVER_ARRIVES);
         return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", about(kind, below)));
     }
 
@@ -161,7 +162,7 @@ public final class ClientLink implements AutoCloseable {
         requireAskable(kind, below);
         disturb(new Disturbance(
                 "held", done -> done.heldReply().map(words -> Texts.of("{0}; the answer was held", words))));
-        gate.want(kind, below, Gate.Fate.HELD);
+        rules.want(kind, below, FrameRules.Fate.HELD);
         return proof(LinkVerb.INTERCEPTED.id(), Texts.of("the reply to the next {0} will be held", about(kind, below)));
     }
 
@@ -173,7 +174,7 @@ public final class ClientLink implements AutoCloseable {
      */
     public void meanwhile(RequestKind kind, String below, Runnable act) {
         requireZooKeeper("replies of ");
-        gate.meanwhile(kind, below, act);
+        rules.meanwhile(kind, below, act);
     }
 
     private void requireZooKeeper(String what) {
@@ -194,27 +195,27 @@ public final class ClientLink implements AutoCloseable {
 
     /** Whether the reply that {@link #holdNextReply} waits for has come, and is held now. */
     public boolean holdsReply() {
-        return gate.heldReply().isPresent();
+        return rules.heldReply().isPresent();
     }
 
     /** How many requests clients have made on this link; what a ZooKeeper client says by itself does not count. */
     public long requests() {
-        return gate.requests();
+        return rules.requests();
     }
 
     /** How many of them were of that kind. */
     public long requests(RequestKind kind) {
-        return gate.requests(kind);
+        return rules.requests(kind);
     }
 
     /** The bytes of the longest ZooKeeper request or reply so far, counted as {@code jute.maxbuffer} counts them. */
     public int longestPacket() {
-        return gate.longestPacket();
+        return rules.longestPacket();
     }
 
     /** How many notifications of watches have come back on this link. */
     public long notifications() {
-        return gate.notifications();
+        return rules.notifications();
     }
 
     /** How many calls were hung up on at once while the link was cut, the one that proved it among them. */
@@ -224,7 +225,7 @@ public final class ClientLink implements AutoCloseable {
 
     /** How clients of ZooKeeper have connected by this link, the first one first. */
     public List<Handshake> handshakes() {
-        return gate.handshakes();
+        return rules.handshakes();
     }
 
     /**
@@ -235,8 +236,8 @@ public final class ClientLink implements AutoCloseable {
     public synchronized Proof pass() {
         Disturbance was = disturbance.orElseThrow(
                 () -> new ClusterException(Texts.of("The link to {0} passes everything already.", node)));
-        Optional<String> bite = was.bite().apply(gate);
-        gate.open();
+        Optional<String> bite = was.bite().apply(rules);
+        rules.open();
         disturbance = Optional.empty();
         return proof(
                 LinkVerb.RESTORED.id(),
@@ -303,9 +304,9 @@ public final class ClientLink implements AutoCloseable {
         accepted.incrementAndGet();
         Socket called = new Socket();
         try {
-            if (!gate.isCut() && !disconnected) {
+            if (!rules.isCut() && !disconnected) {
                 called.connect(new InetSocketAddress(target.host(), target.port()), (int) PATIENCE.toMillis());
-                ClientConnection connection = new ClientConnection(caller, called, gate, conversation.apply(gate));
+                ClientConnection connection = new ClientConnection(caller, called, rules, conversation.apply(rules));
                 add(connection);
                 return;
             }
@@ -320,7 +321,7 @@ public final class ClientLink implements AutoCloseable {
     private synchronized void add(ClientConnection connection) throws IOException {
         open();
         connections.add(connection);
-        if (gate.isCut() || disconnected || door.isClosed()) {
+        if (rules.isCut() || disconnected || door.isClosed()) {
             connection.hangUp();
         } else {
             connection.start();
@@ -340,7 +341,7 @@ public final class ClientLink implements AutoCloseable {
         try {
             for (Handshake handshake : handshakes()) {
                 if (handshake.asked() == 0) {
-                    SessionTheft.close(target, handshake.granted(), handshake.password());
+                    SessionExpirer.close(target, handshake.granted(), handshake.password());
                 }
             }
         } catch (IOException e) {

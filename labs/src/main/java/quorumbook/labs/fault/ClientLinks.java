@@ -35,7 +35,9 @@ public final class ClientLinks implements AutoCloseable {
             NodeId node = spec.id();
             if (node.kind() != NodeId.Kind.CONTROLLER) {
                 ClientLink link = ClientLink.open(
-                        node, cluster.client(node), gate -> conversation(node, gate, names, interceptors.apply(node)));
+                        node,
+                        cluster.client(node),
+                        rules -> conversation(node, rules, names, interceptors.apply(node)));
                 links.put(node, link);
                 ports.put(cluster.client(node).port(), link.endpoint().port());
             }
@@ -45,12 +47,12 @@ public final class ClientLinks implements AutoCloseable {
     }
 
     private static Conversation conversation(
-            NodeId node, Gate gate, BrokerNames names, Optional<? extends Interceptor> interceptor) {
+            NodeId node, FrameRules rules, BrokerNames names, Optional<? extends Interceptor> interceptor) {
         if (node.kind() == NodeId.Kind.ZK) {
-            ZooKeeperConversation relay = new ZooKeeperConversation(gate);
+            ZooKeeperConversation relay = new ZooKeeperConversation(rules);
             return interceptor.isPresent() ? new InterceptedZooKeeper(relay, interceptor.get()) : relay;
         }
-        Conversation relay = new KafkaConversation(gate, names);
+        Conversation relay = new KafkaConversation(rules, names);
         return interceptor.isPresent() ? new InterceptedKafka(relay, interceptor.get()) : relay;
     }
 

@@ -360,7 +360,7 @@ public sealed interface Fault
 
         @Override
         public List<Proof> inflict(Cluster cluster) throws InterruptedException {
-            return List.of(SessionTheft.end(cluster, session, password));
+            return List.of(SessionExpirer.end(cluster, session, password));
         }
 
         /** Nothing brings a session back. */

@@ -20,15 +20,15 @@ final class KafkaConversation implements Conversation {
     private static final int SHORTEST_REPLY = 8;
     private static final int LENGTH = 4;
 
-    private final Gate gate;
+    private final FrameRules rules;
     private final BrokerNames names;
     /** Requests whose replies name brokers, by correlation id. */
     private final Map<Integer, RequestHeader> naming = new HashMap<>();
 
     private OptionalInt losing = OptionalInt.empty();
 
-    KafkaConversation(Gate gate, BrokerNames names) {
-        this.gate = gate;
+    KafkaConversation(FrameRules rules, BrokerNames names) {
+        this.rules = rules;
         this.names = names;
     }
 
@@ -40,9 +40,9 @@ final class KafkaConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int apiKey = buffer.getShort(4);
         int correlation = buffer.getInt(8);
-        gate.asked(apiKey);
-        if (gate.claims(apiKey, String::isEmpty)) {
-            if (gate.losesRequest(Texts.of("request {0} never reached the broker", correlation))) {
+        rules.asked(apiKey);
+        if (rules.claims(apiKey, String::isEmpty)) {
+            if (rules.losesRequest(Texts.of("request {0} never reached the broker", correlation))) {
                 return Optional.empty();
             }
             losing = OptionalInt.of(correlation);
@@ -66,7 +66,7 @@ final class KafkaConversation implements Conversation {
         RequestHeader header = naming.remove(correlation);
         if (losing.isPresent() && losing.getAsInt() == correlation) {
             losing = OptionalInt.empty();
-            if (gate.loses(Texts.of("the broker answered request {0} with {1} bytes", correlation, frame.length))) {
+            if (rules.loses(Texts.of("the broker answered request {0} with {1} bytes", correlation, frame.length))) {
                 return Optional.empty();
             }
         }

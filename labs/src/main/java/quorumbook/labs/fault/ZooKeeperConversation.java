@@ -30,7 +30,7 @@ final class ZooKeeperConversation implements Conversation {
     private static final int GRANTED_SESSION = 12;
     private static final int PASSWORD = 20;
 
-    private final Gate gate;
+    private final FrameRules rules;
     private boolean requested;
     private boolean replied;
     private long asked;
@@ -38,19 +38,19 @@ final class ZooKeeperConversation implements Conversation {
     /** What is to be done once the request of that number has been answered, or is lost. */
     private final Map<Integer, Runnable> meanwhile = new HashMap<>();
 
-    ZooKeeperConversation(Gate gate) {
-        this.gate = gate;
+    ZooKeeperConversation(FrameRules rules) {
+        this.rules = rules;
     }
 
     @Override
     public synchronized Optional<byte[]> request(byte[] frame) throws IOException {
-        gate.saw(frame);
+        rules.saw(frame);
         awaitHeldReply();
         boolean first = !requested;
         requested = true;
         if (first && frame.length >= ASKED_SESSION + Long.BYTES) {
             asked = ByteBuffer.wrap(frame).getLong(ASKED_SESSION);
-            if (gate.keepsOff(asked)) {
+            if (rules.keepsOff(asked)) {
                 return Optional.empty();
             }
         }
@@ -60,12 +60,12 @@ final class ZooKeeperConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int code = buffer.getInt(8);
         if (!OF_ITSELF.contains(code)) {
-            gate.asked(code);
+            rules.asked(code);
         }
         Predicate<String> isAbout = below -> RequestedPaths.of(frame).anyMatch(path -> path.startsWith(below));
-        gate.meanwhile(code, isAbout).ifPresent(act -> meanwhile.put(buffer.getInt(4), act));
-        if (gate.claims(code, isAbout)) {
-            if (gate.losesRequest(Texts.of("request {0} never reached the server", buffer.getInt(4)))) {
+        rules.meanwhile(code, isAbout).ifPresent(act -> meanwhile.put(buffer.getInt(4), act));
+        if (rules.claims(code, isAbout)) {
+            if (rules.losesRequest(Texts.of("request {0} never reached the server", buffer.getInt(4)))) {
                 doMeanwhile(buffer.getInt(4));
                 return Optional.empty();
             }
@@ -76,15 +76,15 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public synchronized Optional<byte[]> reply(byte[] frame) {
-        gate.saw(frame);
+        rules.saw(frame);
         boolean first = !replied;
         replied = true;
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         if (first && frame.length >= PASSWORD + Integer.BYTES) {
-            gate.shaken(handshake(buffer));
+            rules.shaken(handshake(buffer));
         }
         if (!first && frame.length >= SHORTEST_REPLY && buffer.getInt(4) == NOTIFICATION) {
-            gate.told();
+            rules.told();
         }
         if (!first && frame.length >= SHORTEST_REPLY) {
             doMeanwhile(buffer.getInt(4));
@@ -95,10 +95,10 @@ final class ZooKeeperConversation implements Conversation {
         wanted = OptionalInt.empty();
         notifyAll();
         if (buffer.getInt(16) != 0) {
-            gate.refused();
+            rules.refused();
             return Optional.of(frame);
         }
-        boolean lost = gate.loses(Texts.of(
+        boolean lost = rules.loses(Texts.of(
                 "the server answered request {0} with zxid 0x{1} and error {2}",
                 buffer.getInt(4), Long.toHexString(buffer.getLong(8)), buffer.getInt(16)));
         return lost ? Optional.empty() : Optional.of(frame);
@@ -108,7 +108,7 @@ final class ZooKeeperConversation implements Conversation {
     private void awaitHeldReply() throws IOException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         try {
-            while (wanted.isPresent() && gate.holdsWanted() && System.nanoTime() < end) {
+            while (wanted.isPresent() && rules.holdsWanted() && System.nanoTime() < end) {
                 wait(Math.max(1, (end - System.nanoTime()) / 1_000_000));
             }
         } catch (InterruptedException e) {

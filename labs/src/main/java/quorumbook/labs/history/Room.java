@@ -1,6 +1,8 @@
 package quorumbook.labs.history;
 
-/** The room in a history for one look at what a learner has stored: all that is read is kept in it. */
+/**
+ * A size budget for one reading of the learner's stored data, because everything that is read is kept in the history.
+ */
 public final class Room {
     public static final int MEGABYTES = 4;
 

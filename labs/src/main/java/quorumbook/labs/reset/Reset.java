@@ -17,45 +17,46 @@ public final class Reset {
     private Reset() {}
 
     /** Cleans up after the attempt of that bench. Close the learner's sessions and clients first: they might write on. */
-    public static Cleanness clean(Bench bench) throws InterruptedException {
+    public static ResetResult clean(Bench bench) throws InterruptedException {
         bench.stopBackground();
         Optional<String> scar = scar(bench);
         if (scar.isPresent()) {
-            return new Cleanness.Scarred(scar.get());
+            return new ResetResult.NotReusable(scar.get());
         }
         try {
             List<String> evidence = new ArrayList<>();
             if (!bench.cluster().connectString().isEmpty()) {
-                evidence.addAll(EmptyTree.make(bench.zooKeeper(), bench.cluster()));
+                evidence.addAll(ZooKeeperCleaner.make(bench.zooKeeper(), bench.cluster()));
             }
             if (!bench.cluster().bootstrapServers().isEmpty()) {
-                evidence.addAll(EmptyBrokers.make(bench.admin(), bench.cluster(), Scars.wasFaulted(bench.history())));
+                evidence.addAll(
+                        KafkaCleaner.make(bench.admin(), bench.cluster(), ReuseBlockers.wasFaulted(bench.history())));
             }
-            return new Cleanness.Clean(evidence);
+            return new ResetResult.Clean(evidence);
         } catch (NotEmptyException | ClusterException e) {
-            return new Cleanness.Scarred(String.valueOf(e.getMessage()));
+            return new ResetResult.NotReusable(String.valueOf(e.getMessage()));
         } catch (KeeperException e) {
-            return new Cleanness.Scarred("the tree could not be emptied: " + e.getMessage());
+            return new ResetResult.NotReusable("the tree could not be emptied: " + e.getMessage());
         } catch (ExecutionException e) {
-            return new Cleanness.Scarred("the brokers could not be emptied: " + e.getCause());
+            return new ResetResult.NotReusable("the brokers could not be emptied: " + e.getCause());
         }
     }
 
     /** Lets new brokers practise for their first cleaning while the attempt goes on. Changes nothing, and does not wait. */
     public static void rehearse(Bench bench) {
         if (!bench.cluster().bootstrapServers().isEmpty() && scar(bench).isEmpty()) {
-            EmptyBrokers.rehearse(bench.admin(), bench.cluster());
+            KafkaCleaner.rehearse(bench.admin(), bench.cluster());
         }
     }
 
     /** Why the cluster cannot be cleaned any more, if that is known already: a clause without full stop. */
     public static Optional<String> scar(Bench bench) {
-        return Scars.first(bench);
+        return ReuseBlockers.first(bench);
     }
 
     /** Why no cluster of that shape can be cleaned, if so: every attempt gets a new one. A clause without full stop. */
     public static Optional<String> scar(ClusterSpec shape) {
-        return Scars.inborn(shape);
+        return ReuseBlockers.inborn(shape);
     }
 
     /** Something is left that should not be; the message says what. */

@@ -1,4 +1,7 @@
-/** Containers for untrusted code. They implement {@code labs.cell}, and share the Docker client with the cluster backend. */
+/**
+ * The interface of the sandbox: JVMs for untrusted code that can be paused, killed and asked why they ended. It knows
+ * nothing of what runs in them, or of Docker.
+ */
 @NullMarked
 package quorumbook.labs.sandbox;
 

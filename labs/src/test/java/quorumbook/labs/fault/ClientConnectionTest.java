@@ -21,13 +21,13 @@ class ClientConnectionTest {
                 Socket fromClient = listener.accept();
                 LateClosingSocket toServer = new LateClosingSocket(listener);
                 Socket server = listener.accept()) {
-            Gate gate = new Gate();
-            gate.delay(Duration.ofHours(1));
+            FrameRules rules = new FrameRules();
+            rules.delay(Duration.ofHours(1));
             ClientConnection connection =
-                    new ClientConnection(fromClient, toServer, gate, new ZooKeeperConversation(gate));
+                    new ClientConnection(fromClient, toServer, rules, new ZooKeeperConversation(rules));
             connection.start();
             client.getOutputStream().write("ruok".getBytes(US_ASCII));
-            assertThat(Eventually.holds(TIMEOUT, () -> gate.delayedFrames() > 0))
+            assertThat(Eventually.holds(TIMEOUT, () -> rules.delayedFrames() > 0))
                     .isTrue();
 
             connection.hangUp();

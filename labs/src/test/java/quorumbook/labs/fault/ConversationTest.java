@@ -36,14 +36,14 @@ class ConversationTest {
     private static final int BAD_VERSION = -103;
     private static final byte[] CONNECT = new byte[45];
 
-    private final Gate gate = new Gate();
-    private final Conversation conversation = new ZooKeeperConversation(gate);
+    private final FrameRules rules = new FrameRules();
+    private final Conversation conversation = new ZooKeeperConversation(rules);
 
     @BeforeEach
     void connect() throws IOException {
         conversation.request(CONNECT);
         conversation.reply(CONNECT);
-        gate.want(RequestKind.CREATE, "", Gate.Fate.LOST);
+        rules.want(RequestKind.CREATE, "", FrameRules.Fate.LOST);
     }
 
     @Test
@@ -55,17 +55,17 @@ class ConversationTest {
         assertThat(conversation.reply(reply(1))).isPresent();
         assertThat(conversation.reply(reply(2))).isEmpty();
         assertThat(conversation.reply(reply(3))).isPresent();
-        assertThat(gate.losses()).containsExactly("the server answered request 2 with zxid 0x100000007 and error 0");
+        assertThat(rules.losses()).containsExactly("the server answered request 2 with zxid 0x100000007 and error 0");
     }
 
     @Test
     void measuresTheLongestPacketInEitherDirectionWithoutItsLengthField() throws IOException {
         conversation.request(record(1, SET_DATA, new SetDataRequest("/blob", new byte[1000], -1)));
         conversation.reply(reply(1));
-        assertThat(gate.longestPacket()).isEqualTo(1025);
+        assertThat(rules.longestPacket()).isEqualTo(1025);
 
         conversation.reply(new byte[2004]);
-        assertThat(gate.longestPacket()).isEqualTo(2000);
+        assertThat(rules.longestPacket()).isEqualTo(2000);
     }
 
     @Test
@@ -79,7 +79,7 @@ class ConversationTest {
 
     @Test
     void losesNoReplyThatIsAboutAnotherPath() throws IOException {
-        gate.want(RequestKind.SET_DATA, "/counter", Gate.Fate.LOST);
+        rules.want(RequestKind.SET_DATA, "/counter", FrameRules.Fate.LOST);
         conversation.request(record(1, SET_DATA, new SetDataRequest("/visits", "/counter".getBytes(US_ASCII), -1)));
         conversation.request(record(2, SET_DATA, new SetDataRequest("/counter", new byte[0], -1)));
 
@@ -89,7 +89,7 @@ class ConversationTest {
 
     @Test
     void knowsWhatATransactionChanges() throws IOException {
-        gate.want(RequestKind.MULTI, "/counter", Gate.Fate.LOST);
+        rules.want(RequestKind.MULTI, "/counter", FrameRules.Fate.LOST);
         conversation.request(record(
                 1,
                 MULTI,
@@ -106,12 +106,12 @@ class ConversationTest {
 
     @Test
     void losesARequestBeforeTheServerGetsIt() throws IOException {
-        gate.want(RequestKind.CREATE, "", Gate.Fate.NEVER_ARRIVES);
+        rules.want(RequestKind.CREATE, "", FrameRules.Fate.NEVER_ARRIVES);
 
         assertThat(conversation.request(request(1, SET_DATA))).isPresent();
         assertThat(conversation.request(request(2, CREATE_2))).isEmpty();
         assertThat(conversation.request(request(3, CREATE_2))).isPresent();
-        assertThat(gate.losses()).containsExactly("request 2 never reached the server");
+        assertThat(rules.losses()).containsExactly("request 2 never reached the server");
     }
 
     @Test
@@ -119,12 +119,12 @@ class ConversationTest {
         conversation.request(request(1, CREATE_2));
 
         assertThat(conversation.reply(reply(-1))).isPresent();
-        assertThat(gate.losses()).isEmpty();
+        assertThat(rules.losses()).isEmpty();
     }
 
     @Test
     void losesNothingOnceTheLinkPassesAgain() throws IOException {
-        gate.open();
+        rules.open();
         conversation.request(request(1, CREATE_2));
 
         assertThat(conversation.reply(reply(1))).isPresent();
@@ -132,27 +132,27 @@ class ConversationTest {
 
     @Test
     void holdsFromTheReplyThatIsWantedOn() throws IOException {
-        gate.open();
-        gate.want(RequestKind.GET_DATA, "", Gate.Fate.HELD);
+        rules.open();
+        rules.want(RequestKind.GET_DATA, "", FrameRules.Fate.HELD);
         conversation.request(request(1, SET_DATA));
         conversation.request(request(2, GET_DATA));
 
         assertThat(conversation.reply(reply(1))).isPresent();
-        assertThat(gate.heldReply()).isEmpty();
+        assertThat(rules.heldReply()).isEmpty();
         assertThat(conversation.reply(reply(2))).isPresent();
-        assertThat(gate.heldReply()).contains("the server answered request 2 with zxid 0x100000007 and error 0");
+        assertThat(rules.heldReply()).contains("the server answered request 2 with zxid 0x100000007 and error 0");
     }
 
     @Test
     void letsNothingPassBehindARequestUntilItsReplyIsHeld() throws Exception {
-        gate.open();
-        gate.want(RequestKind.GET_DATA, "", Gate.Fate.HELD);
+        rules.open();
+        rules.want(RequestKind.GET_DATA, "", FrameRules.Fate.HELD);
         conversation.request(request(1, GET_DATA));
         AtomicBoolean heldBefore = new AtomicBoolean();
         Thread next = new Thread(() -> {
             try {
                 conversation.request(request(2, SET_DATA));
-                heldBefore.set(gate.heldReply().isPresent());
+                heldBefore.set(rules.heldReply().isPresent());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -171,7 +171,7 @@ class ConversationTest {
     @Test
     void doesSomethingBetweenAnAnswerAndWhoeverAsked() throws IOException {
         List<String> done = new ArrayList<>();
-        gate.meanwhile(RequestKind.GET_DATA, "/counter", () -> done.add("done"));
+        rules.meanwhile(RequestKind.GET_DATA, "/counter", () -> done.add("done"));
         conversation.request(record(1, GET_DATA, new GetDataRequest("/visits", false)));
         conversation.request(record(2, GET_DATA, new GetDataRequest("/counter", false)));
         conversation.request(record(3, MULTI_READ, new MultiOperationRecord(List.of(Op.getData("/counter")))));
@@ -187,8 +187,8 @@ class ConversationTest {
     @Test
     void doesSomethingBetweenALossAndWhoeverAsked() throws IOException {
         List<String> done = new ArrayList<>();
-        gate.meanwhile(RequestKind.SET_DATA, "/counter", () -> done.add("done"));
-        gate.want(RequestKind.SET_DATA, "/counter", Gate.Fate.NEVER_ARRIVES);
+        rules.meanwhile(RequestKind.SET_DATA, "/counter", () -> done.add("done"));
+        rules.want(RequestKind.SET_DATA, "/counter", FrameRules.Fate.NEVER_ARRIVES);
 
         assertThat(conversation.request(record(1, SET_DATA, new SetDataRequest("/counter", new byte[0], -1))))
                 .isEmpty();
@@ -203,14 +203,14 @@ class ConversationTest {
         conversation.reply(reply(-1));
         conversation.reply(reply(-2));
 
-        assertThat(gate.requests()).isEqualTo(2);
-        assertThat(gate.requests(RequestKind.GET_DATA)).isEqualTo(1);
-        assertThat(gate.notifications()).isEqualTo(1);
+        assertThat(rules.requests()).isEqualTo(2);
+        assertThat(rules.requests(RequestKind.GET_DATA)).isEqualTo(1);
+        assertThat(rules.notifications()).isEqualTo(1);
     }
 
     @Test
     void remembersWhichSessionWasAskedForAndWhichWasGranted() throws IOException {
-        Conversation other = new ZooKeeperConversation(gate);
+        Conversation other = new ZooKeeperConversation(rules);
         other.request(ByteBuffer.allocate(49).putLong(20, 7L).array());
         other.reply(ByteBuffer.allocate(41)
                 .putInt(8, 4000)
@@ -219,24 +219,24 @@ class ConversationTest {
                 .put(39, (byte) 5)
                 .array());
 
-        Handshake last = gate.handshakes().get(1);
+        Handshake last = rules.handshakes().get(1);
         assertThat(last.isReturnTo(7)).isTrue();
         assertThat(last.timeout()).hasMillis(4000);
         assertThat(last.password()).hasSize(16).endsWith(5);
-        assertThat(gate.handshakes().get(0).isReturnTo(7)).isFalse();
+        assertThat(rules.handshakes().get(0).isReturnTo(7)).isFalse();
     }
 
     @Test
     void keepsWhoHasASessionOffAndLetsWhoBeginsOneIn() throws IOException {
         byte[] back = ByteBuffer.allocate(49).putLong(20, 7L).array();
-        gate.keepOff(7);
+        rules.keepOff(7);
 
-        assertThat(new ZooKeeperConversation(gate).request(back)).isEmpty();
-        assertThat(new ZooKeeperConversation(gate).request(CONNECT)).isPresent();
-        assertThat(gate.callsInVain()).isEqualTo(1);
+        assertThat(new ZooKeeperConversation(rules).request(back)).isEmpty();
+        assertThat(new ZooKeeperConversation(rules).request(CONNECT)).isPresent();
+        assertThat(rules.callsInVain()).isEqualTo(1);
 
-        gate.open();
-        assertThat(new ZooKeeperConversation(gate).request(back)).isPresent();
+        rules.open();
+        assertThat(new ZooKeeperConversation(rules).request(back)).isPresent();
     }
 
     @Test

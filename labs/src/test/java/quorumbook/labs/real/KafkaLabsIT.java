@@ -47,8 +47,8 @@ import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
-import quorumbook.labs.reset.Cleanness;
 import quorumbook.labs.reset.Reset;
+import quorumbook.labs.reset.ResetResult;
 
 /** The Kafka exercise on three real brokers, played with clients of the learner's; between two tests they are reset. */
 class KafkaLabsIT {
@@ -78,9 +78,9 @@ class KafkaLabsIT {
 
     @AfterEach
     void resetIsClean() throws Exception {
-        Cleanness cleanness = Reset.clean(open.orElseThrow().bench());
+        ResetResult result = Reset.clean(open.orElseThrow().bench());
         open.orElseThrow().close();
-        assertThat(cleanness).isInstanceOf(Cleanness.Clean.class);
+        assertThat(result).isInstanceOf(ResetResult.Clean.class);
     }
 
     @RepeatedTest(5)
@@ -175,7 +175,7 @@ class KafkaLabsIT {
         }
         attempt.cluster().awaitReady(Duration.ofSeconds(60), Progress.silent());
 
-        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
     }
 
     @RepeatedTest(10)
@@ -189,7 +189,7 @@ class KafkaLabsIT {
         set(broker, "message.max.bytes", "2000000");
         admin.alterClientQuotas(List.of(quota)).all().get();
 
-        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
 
         assertThat(admin.listTopics().names().get()).isEmpty();
         assertThat(admin.describeClientQuotas(ClientQuotaFilter.all())
@@ -217,7 +217,7 @@ class KafkaLabsIT {
                 .extracting(TransactionListing::state)
                 .containsExactly(TransactionState.ONGOING);
 
-        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
 
         assertThat(admin.listTransactions().all().get())
                 .extracting(TransactionListing::state)
@@ -230,7 +230,7 @@ class KafkaLabsIT {
         ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "queue");
         set(group, "share.auto.offset.reset", "earliest");
 
-        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
 
         assertThat(admin.describeConfigs(List.of(group)).all().get().values())
                 .flatExtracting(Config::entries)
@@ -244,7 +244,7 @@ class KafkaLabsIT {
         setFeature("transaction.version", 1, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
         try {
             assertThat(Reset.clean(attempt.bench()))
-                    .isEqualTo(new Cleanness.Scarred("feature transaction.version is at level 1"));
+                    .isEqualTo(new ResetResult.NotReusable("feature transaction.version is at level 1"));
         } finally {
             setFeature("transaction.version", 2, FeatureUpdate.UpgradeType.UPGRADE);
         }
@@ -262,7 +262,7 @@ class KafkaLabsIT {
         setLogger("kafka.server.KafkaApis", "DEBUG");
         try {
             assertThat(Reset.clean(attempt.bench()))
-                    .isEqualTo(new Cleanness.Scarred("logger kafka.server.KafkaApis is at level DEBUG"));
+                    .isEqualTo(new ResetResult.NotReusable("logger kafka.server.KafkaApis is at level DEBUG"));
         } finally {
             setLogger("kafka.server.KafkaApis", "INFO");
         }

@@ -43,8 +43,8 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
-import quorumbook.labs.reset.Cleanness;
 import quorumbook.labs.reset.Reset;
+import quorumbook.labs.reset.ResetResult;
 import quorumbook.labs.zookeeper.nodekinds.NodeKinds;
 import quorumbook.labs.zookeeper.tree.Tree;
 
@@ -79,9 +79,9 @@ class ZooKeeperLabsIT {
     @AfterEach
     void resetIsClean() throws Exception {
         zk.close();
-        Cleanness cleanness = Reset.clean(open.orElseThrow().bench());
+        ResetResult result = Reset.clean(open.orElseThrow().bench());
         open.orElseThrow().close();
-        assertThat(cleanness).isInstanceOf(Cleanness.Clean.class);
+        assertThat(result).isInstanceOf(ResetResult.Clean.class);
     }
 
     @RepeatedTest(20)
@@ -283,7 +283,7 @@ class ZooKeeperLabsIT {
             zk.create("/litter-", new byte[0], OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL);
         }
 
-        assertThat(Reset.clean(attempt.bench())).isInstanceOf(Cleanness.Clean.class);
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
         assertThat(zk.getChildren("/", false)).containsExactly("zookeeper");
     }
 

@@ -6,7 +6,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
@@ -14,6 +13,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.file.Places;
@@ -51,7 +51,7 @@ final class DoctorCli implements Callable<Integer> {
         }
         try {
             containers.pullAll(screen::busy);
-            Cells.need().pull(screen::busy);
+            SandboxProvider.need().pull(screen::busy);
         } finally {
             screen.idle();
         }

@@ -7,8 +7,8 @@ import java.util.function.BiFunction;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.result.Engine;
@@ -66,7 +66,7 @@ final class SandboxOption {
     void require(Program program, Screen screen) {
         if (isContainer()) {
             try {
-                Cells.need().pull(screen::busy);
+                SandboxProvider.need().pull(screen::busy);
                 Interpreters.sandboxed(program, screen).close();
             } catch (ClusterException e) {
                 throw orTrust(e);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.io.DaemonThreads;
-import quorumbook.repl.engine.jvm.ProcessCell;
+import quorumbook.repl.engine.jvm.ProcessJvm;
 
 /** A compiler in a JVM of its own, asked one thing at a time. It is ended when it takes too long over one. */
 final class Compiler implements AutoCloseable {
@@ -22,17 +22,17 @@ final class Compiler implements AutoCloseable {
     private static final long BETWEEN_LOOKS_MILLIS = 200;
     private static final long LEAVING_MILLIS = 1_000;
 
-    private final ProcessCell cell;
+    private final ProcessJvm jvm;
     private final DataInputStream in;
     private final DataOutputStream out;
     private volatile boolean ended;
     private volatile boolean late;
     private volatile boolean killed;
 
-    Compiler(ProcessCell cell) {
-        this.cell = cell;
-        this.in = new DataInputStream(new BufferedInputStream(cell.output(), 1 << 16));
-        this.out = new DataOutputStream(new BufferedOutputStream(cell.input(), 1 << 16));
+    Compiler(ProcessJvm jvm) {
+        this.jvm = jvm;
+        this.in = new DataInputStream(new BufferedInputStream(jvm.output(), 1 << 16));
+        this.out = new DataOutputStream(new BufferedOutputStream(jvm.input(), 1 << 16));
         DaemonThreads.start("compiler-stderr", this::drain);
     }
 
@@ -40,7 +40,7 @@ final class Compiler implements AutoCloseable {
     record Said(Response response, byte[] content) {}
 
     boolean isAlive() {
-        return !ended && cell.isAlive();
+        return !ended && jvm.isAlive();
     }
 
     /**
@@ -53,7 +53,7 @@ final class Compiler implements AutoCloseable {
 
     /** The processor time that it has used so far. */
     Duration cpu() {
-        return Duration.ofMillis(cell.cpuMillis());
+        return Duration.ofMillis(jvm.cpuMillis());
     }
 
     /**
@@ -86,8 +86,8 @@ final class Compiler implements AutoCloseable {
 
     private boolean wasKilled() {
         try {
-            return cell.awaitEnd(LEAVING_MILLIS, TimeUnit.MILLISECONDS)
-                    && !cell.end().seen();
+            return jvm.awaitEnd(LEAVING_MILLIS, TimeUnit.MILLISECONDS)
+                    && !jvm.end().seen();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -129,7 +129,7 @@ final class Compiler implements AutoCloseable {
     /** What the JVM itself complains of, so that it never waits to be read. */
     private void drain() {
         try {
-            cell.errors().skip(Long.MAX_VALUE);
+            jvm.errors().skip(Long.MAX_VALUE);
         } catch (IOException e) {
             // It is gone.
             return;
@@ -139,6 +139,6 @@ final class Compiler implements AutoCloseable {
     @Override
     public void close() {
         ended = true;
-        cell.kill();
+        jvm.kill();
     }
 }

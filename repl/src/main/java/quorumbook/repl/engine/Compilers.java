@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.Launch;
-import quorumbook.repl.engine.jvm.ProcessCell;
+import quorumbook.repl.engine.jvm.ProcessJvm;
 
 /** Compilers in JVMs of their own, kept warm from one submission to the next; one that misbehaved is not kept. */
 public final class Compilers implements AutoCloseable {
@@ -27,7 +27,7 @@ public final class Compilers implements AutoCloseable {
             }
         }
         try {
-            return new Compiler(ProcessCell.start(command()));
+            return new Compiler(ProcessJvm.start(command()));
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("cannot start a JVM that compiles: {0}", e.getMessage()), e);
         }

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.agent.Text;
-import quorumbook.labs.cell.Limit;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Result.Cause;
 
@@ -190,7 +190,7 @@ final class RemoteShell implements Shell {
     private static String sentence() {
         return Texts.of(
                 "What was to be compiled {0} ({1}); nothing more of this submission is compiled.",
-                Limit.COMPILATION.words(), Limit.COMPILATION);
+                ResourceLimit.COMPILATION.words(), ResourceLimit.COMPILATION);
     }
 
     @FunctionalInterface
@@ -230,7 +230,7 @@ final class RemoteShell implements Shell {
                     .failed(
                             "could not be told what to run: the machine does not have the time or the memory to compile it");
         } else {
-            settings.ground().noted(Limit.COMPILATION);
+            settings.ground().noted(ResourceLimit.COMPILATION);
         }
         return Optional.empty();
     }

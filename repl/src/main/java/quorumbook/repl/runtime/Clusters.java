@@ -17,9 +17,9 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.fault.Demands;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.observe.ClusterWatch;
-import quorumbook.labs.reset.Cleanness;
-import quorumbook.labs.reset.Mending;
+import quorumbook.labs.reset.BrokerRecovery;
 import quorumbook.labs.reset.Reset;
+import quorumbook.labs.reset.ResetResult;
 
 /** Keeps the one cluster that is in use: cleaned for the next attempt where that can be proved, else started anew. */
 public final class Clusters implements AutoCloseable {
@@ -32,7 +32,7 @@ public final class Clusters implements AutoCloseable {
     private volatile Optional<Live> live = Optional.empty();
     private Optional<Attempt> last = Optional.empty();
     /** What may make a spare of the servers of the last attempt. */
-    private Optional<Mending> mending = Optional.empty();
+    private Optional<BrokerRecovery> recovery = Optional.empty();
     /** What ends a cluster that was given up for a spare one. */
     private Optional<Thread> ending = Optional.empty();
 
@@ -68,18 +68,18 @@ public final class Clusters implements AutoCloseable {
         boolean fits = last.isPresent() && last.get().cluster().spec().equals(lab.cluster(lab.given(seed)));
         if (fits && (looksAhead || !spare.isReady())) {
             progress.phase("cleaning the cluster");
-            Cleanness cleanness = Reset.clean(last.get().bench());
-            if (cleanness instanceof Cleanness.Clean) {
+            ResetResult result = Reset.clean(last.get().bench());
+            if (result instanceof ResetResult.Clean) {
                 progress.phase("preparing the exercise");
                 Attempt before = last.get();
                 last = Optional.empty();
                 return remembered(Attempt.begin(lab, before, seed));
             }
-            LOG.warn("another cluster is taken, since the old one is scarred: {}", cleanness);
+            LOG.warn("another cluster is taken, since the old one is scarred: {}", result);
         }
         Attempt attempt = beginFresh(lab, seed, progress);
         if (looksAhead && (fits || isScarred(attempt))) {
-            mending = Mending.from(attempt.bench());
+            recovery = BrokerRecovery.from(attempt.bench());
             spareFor(attempt);
         }
         return attempt;
@@ -115,7 +115,7 @@ public final class Clusters implements AutoCloseable {
     private void forget() {
         last.ifPresent(Attempt::close);
         last = Optional.empty();
-        mending = Optional.empty();
+        recovery = Optional.empty();
     }
 
     /** A ready cluster of that shape that nobody has used, or that was mended since. */
@@ -127,7 +127,7 @@ public final class Clusters implements AutoCloseable {
         try {
             Optional<Cluster> ready = spare.take(shape, progress);
             if (ready.isPresent()) {
-                mending.ifPresentOrElse(this::mendMeanwhile, this::dropMeanwhile);
+                recovery.ifPresentOrElse(this::mendMeanwhile, this::dropMeanwhile);
                 watch(ready.get());
             } else {
                 drop();
@@ -219,12 +219,12 @@ public final class Clusters implements AutoCloseable {
     }
 
     /** Gives the cluster in use to the spare. */
-    private void mendMeanwhile(Mending how) {
+    private void mendMeanwhile(BrokerRecovery how) {
         Lab lab = last.orElseThrow().lab();
         Live spoilt = live.orElseThrow();
         last = Optional.empty();
         live = Optional.empty();
-        mending = Optional.empty();
+        recovery = Optional.empty();
         spoilt.watch().close();
         spare.mend(spoilt.cluster(), how, cluster -> warm(lab, cluster));
     }

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
-import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
@@ -24,6 +23,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
+import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Compilers;
 import quorumbook.repl.file.Places;
@@ -39,7 +39,7 @@ public final class Program implements AutoCloseable {
     private final RuntimeChoice choice;
     private final Run run;
     private final Station mainStation;
-    private Optional<Cells> cells = Optional.empty();
+    private Optional<SandboxProvider> provider = Optional.empty();
     private Optional<Compilers> compilers = Optional.empty();
     private Optional<Backends.Chosen> chosen = Optional.empty();
     private Optional<Backend> onStandardPorts = Optional.empty();
@@ -81,10 +81,10 @@ public final class Program implements AutoCloseable {
      * @throws ClusterException if there can be none here
      */
     public synchronized Sandbox sandbox() {
-        if (cells.isEmpty()) {
-            cells = Optional.of(Cells.need());
+        if (provider.isEmpty()) {
+            provider = Optional.of(SandboxProvider.need());
         }
-        return new Sandbox(cells.get(), run);
+        return new Sandbox(provider.get(), run);
     }
 
     /** What compiles strangers' submissions, one after the other. */
@@ -136,14 +136,14 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /** Whether servers can be had now, and cells if some were wanted before; may take some seconds. */
+    /** Whether servers can be had now, and sandboxes if some were wanted before; may take some seconds. */
     public boolean isServed() {
         return chosen().backend().availability() instanceof Availability.Available
-                && wantedCells().flatMap(Cells::missing).isEmpty();
+                && wantedProvider().flatMap(SandboxProvider::missing).isEmpty();
     }
 
-    private synchronized Optional<Cells> wantedCells() {
-        return cells;
+    private synchronized Optional<SandboxProvider> wantedProvider() {
+        return provider;
     }
 
     /** The clusters of this run. {@link #sweep} first: what a run that died has left may stand at their ports. */

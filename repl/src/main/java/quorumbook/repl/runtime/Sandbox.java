@@ -8,18 +8,18 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.cell.Cells;
-import quorumbook.labs.cell.Limit;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.engine.Failure;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.Result;
 import quorumbook.repl.engine.Settings;
-import quorumbook.repl.engine.jvm.CellGround;
+import quorumbook.repl.engine.jvm.SandboxGround;
 
 /** Where one stranger's submission runs, and what it has run into. */
 public final class Sandbox {
@@ -32,16 +32,16 @@ public final class Sandbox {
     private static final Pattern NO_SPACE =
             Pattern.compile("No space left on device|File too large|Disk quota exceeded|Read-only file system");
 
-    private final CellGround ground;
+    private final SandboxGround ground;
     private final Settings settings;
-    private final Set<Limit> seen = new ConcurrentSkipListSet<>();
+    private final Set<ResourceLimit> seen = new ConcurrentSkipListSet<>();
 
-    Sandbox(Cells cells, Run run) {
-        this.ground = new CellGround(cells, run);
-        this.settings = Settings.of(ClassPaths.learner()).on(ground, cells.java(run));
+    Sandbox(SandboxProvider provider, Run run) {
+        this.ground = new SandboxGround(provider, run);
+        this.settings = Settings.of(ClassPaths.learner()).on(ground, provider.java(run));
     }
 
-    public CellGround ground() {
+    public SandboxGround ground() {
         return ground;
     }
 
@@ -67,7 +67,7 @@ public final class Sandbox {
             if (result instanceof Result.Thrown thrown) {
                 judge(Optional.of(thrown.failure()));
             } else if (result instanceof Result.Ended ended && ended.cause() == Result.Cause.OUT_OF_MEMORY) {
-                seen.add(Limit.MEMORY);
+                seen.add(ResourceLimit.MEMORY);
             }
         }
     }
@@ -76,20 +76,20 @@ public final class Sandbox {
         for (Optional<Failure> next = first; next.isPresent(); next = next.flatMap(Failure::cause)) {
             String message = next.get().headline();
             if (NO_MORE_PROCESSES.matcher(message).find()) {
-                seen.add(Limit.PROCESSES);
+                seen.add(ResourceLimit.PROCESSES);
             } else if (message.startsWith("java.lang.OutOfMemoryError")) {
-                seen.add(Limit.MEMORY);
+                seen.add(ResourceLimit.MEMORY);
             } else if (NO_SPACE.matcher(message).find()) {
-                seen.add(Limit.DISK);
+                seen.add(ResourceLimit.DISK);
             }
         }
     }
 
     /** Each limit that was reached, in words: {@code "limit: output (printed more than it may)"}. */
     public List<String> limits() {
-        Set<Limit> all = new TreeSet<>(ground.limits());
+        Set<ResourceLimit> all = new TreeSet<>(ground.limits());
         all.addAll(seen);
-        return all.stream().map(Limit::note).toList();
+        return all.stream().map(ResourceLimit::note).toList();
     }
 
     /** Passes on so many characters and drops the rest. */
@@ -126,7 +126,7 @@ public final class Sandbox {
                 if (left.addAndGet(-text.length()) >= 0) {
                     return true;
                 }
-                seen.add(Limit.OUTPUT);
+                seen.add(ResourceLimit.OUTPUT);
                 return false;
             }
         };

@@ -20,8 +20,8 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.ready.Readiness;
 import quorumbook.labs.io.DaemonThreads;
-import quorumbook.labs.reset.Cleanness;
-import quorumbook.labs.reset.Mending;
+import quorumbook.labs.reset.BrokerRecovery;
+import quorumbook.labs.reset.ResetResult;
 
 /**
  * A second cluster, brought up or mended in the background while the first one is in use and can be of no use for another
@@ -71,12 +71,12 @@ final class Spare implements AutoCloseable {
     }
 
     /** Begins to make one of a cluster that was used, which is ours from now on. If that fails a new one takes its place. */
-    synchronized void mend(Cluster spoilt, Mending mending, Warming warming) {
+    synchronized void mend(Cluster spoilt, BrokerRecovery recovery, Warming warming) {
         close();
         make(spoilt.spec(), () -> {
             try {
                 return warmed(spoilt, cluster -> {
-                    if (mending.mend() instanceof Cleanness.Scarred scarred) {
+                    if (recovery.mend() instanceof ResetResult.NotReusable scarred) {
                         throw new ClusterException(scarred.why());
                     }
                     warming.warm(cluster);

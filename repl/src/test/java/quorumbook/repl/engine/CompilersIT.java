@@ -13,18 +13,18 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import quorumbook.labs.cell.Cell;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.repl.engine.jvm.Bounds;
 import quorumbook.repl.engine.jvm.Ground;
 import quorumbook.repl.engine.jvm.Launch;
-import quorumbook.repl.engine.jvm.ProcessCell;
+import quorumbook.repl.engine.jvm.ProcessJvm;
 
 /** What a stranger wrote is compiled in another JVM: as here when it is harmless, and without harm when it is not. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 final class CompilersIT {
     private static final Heard HEARD = new Heard();
-    private static final List<Limit> NOTED = new ArrayList<>();
+    private static final List<ResourceLimit> NOTED = new ArrayList<>();
     private static Compilers compilers;
 
     @BeforeAll
@@ -46,8 +46,8 @@ final class CompilersIT {
     /** Processes, and what they are noted for. */
     private record Watched() implements Ground {
         @Override
-        public Cell start(Launch launch) throws IOException {
-            return ProcessCell.start(launch.command());
+        public SandboxedJvm start(Launch launch) throws IOException {
+            return ProcessJvm.start(launch.command());
         }
 
         @Override
@@ -61,7 +61,7 @@ final class CompilersIT {
         }
 
         @Override
-        public void noted(Limit limit) {
+        public void noted(ResourceLimit limit) {
             NOTED.add(limit);
         }
 
@@ -118,7 +118,7 @@ final class CompilersIT {
             assertThat(java.evaluate("1 + 1").succeeded()).isFalse();
             assertThat(java.completeness("1 +")).isNotEqualTo(Completeness.INCOMPLETE);
         }
-        assertThat(NOTED).contains(Limit.COMPILATION);
+        assertThat(NOTED).contains(ResourceLimit.COMPILATION);
         try (LearnerJava next = java()) {
             assertThat(next.evaluate("1 + 1").shown())
                     .singleElement()

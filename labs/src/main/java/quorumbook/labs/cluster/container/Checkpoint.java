@@ -17,23 +17,23 @@ import quorumbook.labs.text.Texts;
  * What {@code kafka-storage format} leaves in a data folder, made once per image: every further cluster on that image starts
  * without formatting.
  */
-record Checkpoint(Engine engine, Labels labels, Keepsakes keepsakes) {
+record Checkpoint(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final String FOLDER = "/tmp/format";
     private static final String SETTINGS = "/tmp/format.properties";
 
     byte[] of(ImageStore.Found image, Progress progress) {
         String name = "checkpoint-" + image.shortId();
-        return keepsakes.read(name).orElseGet(() -> {
+        return cache.read(name).orElseGet(() -> {
             progress.phase(Texts.of("formatting once for {0}", image.name()));
             byte[] checkpoint = make(image);
-            keepsakes.write(name, checkpoint);
+            cache.write(name, checkpoint);
             return checkpoint;
         });
     }
 
     private byte[] make(ImageStore.Found image) {
         String settings = KRaftIdentity.formatConfiguration(FOLDER);
-        return Errand.run(
+        return OneShotContainer.run(
                         engine,
                         Texts.of("formatting with {0}", image.name()),
                         FOLDER + "/" + KRaftIdentity.CHECKPOINT,
@@ -50,7 +50,8 @@ record Checkpoint(Engine engine, Labels labels, Keepsakes keepsakes) {
 
     private static List<String> arguments() {
         List<String> arguments = new ArrayList<>(JvmFlags.tuned(Software.KAFKA));
-        arguments.addAll(List.of("-cp", Place.of(Software.KAFKA).libraries(), "kafka.tools.StorageTool", "format"));
+        arguments.addAll(
+                List.of("-cp", ImageLayout.of(Software.KAFKA).libraries(), "kafka.tools.StorageTool", "format"));
         arguments.addAll(List.of("-t", "MkU3OEVBNTcwNTJENDM2Qg", "-c", SETTINGS));
         return arguments;
     }

@@ -21,19 +21,19 @@ import quorumbook.labs.cluster.Software;
  * Class-data archives, one volume per image: with it a server starts with half the work. An image's own JVM must write it, so a
  * small cluster is started once for that. A node without one, or with one that does not fit, starts as always.
  */
-record ClassData(Engine engine, Labels labels, Keepsakes keepsakes) {
+record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
     private static final Logger LOG = LoggerFactory.getLogger(ClassData.class);
     private static final Duration READY = Duration.ofMinutes(2);
     /** Ending a server includes writing its archive. */
     private static final int WRITING_SECONDS = 120;
 
     /** The archive for a node on that image, if one was made. */
-    Recipe.Archive of(ImageStore.Found image) {
-        return isMade(image) ? new Recipe.Archive.Read(volume(image)) : new Recipe.Archive.None();
+    ContainerSpec.Archive of(ImageStore.Found image) {
+        return isMade(image) ? new ContainerSpec.Archive.Read(volume(image)) : new ContainerSpec.Archive.None();
     }
 
     boolean isMade(ImageStore.Found image) {
-        return keepsakes.read(mark(image)).isPresent() && volumeExists(volume(image));
+        return cache.read(mark(image)).isPresent() && volumeExists(volume(image));
     }
 
     /** The smallest cluster in which a server of that kind loads what it will need. */
@@ -55,7 +55,8 @@ record ClassData(Engine engine, Labels labels, Keepsakes keepsakes) {
 
     /** What {@link Launch} asks while the archive of this software is made. */
     Launch.Archives writing(Software software) {
-        return (node, image) -> node.equals(writer(software)) ? new Recipe.Archive.Write(volume(image)) : of(image);
+        return (node, image) ->
+                node.equals(writer(software)) ? new ContainerSpec.Archive.Write(volume(image)) : of(image);
     }
 
     /** Lets the cluster work, then ends the writing server in good order, which is when it writes. */
@@ -71,7 +72,7 @@ record ClassData(Engine engine, Labels labels, Keepsakes keepsakes) {
             cluster.awaitReady(READY, Progress.silent());
             cluster.end(writer(software).id(), WRITING_SECONDS);
         }
-        keepsakes.write(mark(image), new byte[0]);
+        cache.write(mark(image), new byte[0]);
         LOG.info("made the class-data archive of {}", image.name());
     }
 

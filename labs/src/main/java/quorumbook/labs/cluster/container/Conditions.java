@@ -18,9 +18,9 @@ final class Conditions {
     private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
 
     /** Of created nodes, none of them started. */
-    Conditions(Engine engine, ContainerGround ground) {
-        this.nodes = ground.nodes();
-        this.isolations = ground.isolations();
+    Conditions(Engine engine, ContainerResources resources) {
+        this.nodes = resources.nodes();
+        this.isolations = resources.isolations();
         this.listing = Listing.of(engine, nodes);
         nodes.forEach(this::wantDown);
     }

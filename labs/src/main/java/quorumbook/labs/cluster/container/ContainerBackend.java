@@ -69,22 +69,22 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public Availability availability() {
-        return new Survey(address(), images()).availability();
+        return new EngineCheck(address(), images()).availability();
     }
 
     @Override
     public Availability availabilityOffline() {
-        return new Survey(address(), images()).availabilityOffline();
+        return new EngineCheck(address(), images()).availabilityOffline();
     }
 
     @Override
     public Optional<String> reasonToAvoid() {
-        return new Survey(address(), images()).unsupportedEngine();
+        return new EngineCheck(address(), images()).unsupportedEngine();
     }
 
     @Override
     public List<Finding> examine() {
-        return new Survey(address(), images()).findings();
+        return new EngineCheck(address(), images()).findings();
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class ContainerBackend implements Backend {
         Labels labels = Labels.of(run);
         Map<Software, ImageStore.Found> found = need(spec, progress);
         KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec)
-                ? KRaftIdentity.fresh(new Checkpoint(engine, labels, Keepsakes.of(run))
+                ? KRaftIdentity.fresh(new Checkpoint(engine, labels, ImageInfoCache.of(run))
                         .of(Objects.requireNonNull(found.get(Software.KAFKA)), progress))
                 : KRaftIdentity.none();
         return new Launch(engine, run, spec, capabilities(spec), found, archives, identity, toolbox(), progress);
@@ -158,7 +158,7 @@ public final class ContainerBackend implements Backend {
     private ImageStore.Found need(Software software, Progress progress) {
         ImageStore.Found image =
                 new ImageStore(engine()).need(images().of(software), Images.variable(software), progress);
-        Place.check(software, image);
+        ImageLayout.check(software, image);
         return image;
     }
 
@@ -219,7 +219,7 @@ public final class ContainerBackend implements Backend {
         ClassData archives = archives(run);
         look(software)
                 .filter(image -> !archives.isMade(image))
-                .ifPresent(image -> Keepsakes.of(run).alone("archive-" + image.shortId(), () -> {
+                .ifPresent(image -> ImageInfoCache.of(run).alone("archive-" + image.shortId(), () -> {
                     ClusterSpec shape = ClassData.shape(software);
                     Launch launch = launch(shape, run, Progress.silent(), archives.writing(software));
                     archives.make(software, image, launch);
@@ -237,7 +237,7 @@ public final class ContainerBackend implements Backend {
     }
 
     private ClassData archives(Run run) {
-        return new ClassData(engine(), Labels.of(run), Keepsakes.of(run));
+        return new ClassData(engine(), Labels.of(run), ImageInfoCache.of(run));
     }
 
     private EngineAddress address() {

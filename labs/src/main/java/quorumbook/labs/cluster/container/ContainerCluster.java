@@ -32,25 +32,25 @@ import quorumbook.labs.text.Texts;
 
 /** A cluster whose nodes are containers. */
 final class ContainerCluster implements Cluster {
-    private final ContainerGround ground;
+    private final ContainerResources resources;
     private final Set<Capability> capabilities;
     private final Conditions conditions;
-    private final Witness witness;
+    private final EffectVerifier verifier;
     private final VerbRules rules = new VerbRules(this);
     private final ReentrantLock verbs = new ReentrantLock();
 
     /** Of created nodes, none of them started. */
-    ContainerCluster(Engine engine, ContainerGround ground, Set<Capability> capabilities) {
-        this.ground = ground;
+    ContainerCluster(Engine engine, ContainerResources resources, Set<Capability> capabilities) {
+        this.resources = resources;
         this.capabilities = capabilities;
-        this.witness = new Witness(ground.networks(), Clock.systemUTC());
-        this.conditions = new Conditions(engine, ground);
+        this.verifier = new EffectVerifier(resources.networks(), Clock.systemUTC());
+        this.conditions = new Conditions(engine, resources);
     }
 
     /** Starts every node at once; for a launch. */
     void startAll() {
         Together.map(
-                ground.nodes().stream()
+                resources.nodes().stream()
                         .filter(node -> !spec().isSpare(node.id()))
                         .toList(),
                 node -> {
@@ -62,7 +62,7 @@ final class ContainerCluster implements Cluster {
 
     @Override
     public ClusterSpec spec() {
-        return ground.spec();
+        return resources.spec();
     }
 
     @Override
@@ -87,7 +87,7 @@ final class ContainerCluster implements Cluster {
 
     @Override
     public Endpoint client(NodeId id) {
-        return new Endpoint("127.0.0.1", node(id).recipe().port());
+        return new Endpoint("127.0.0.1", node(id).containerSpec().port());
     }
 
     @Override
@@ -99,8 +99,8 @@ final class ContainerCluster implements Cluster {
         node.start();
         conditions.wantUp(node);
         // A new start is a new network namespace, perhaps a new address: what was cut must be cut again.
-        ground.restore(node.id());
-        return witness.started(node);
+        resources.restore(node.id());
+        return verifier.started(node);
     }
 
     @Override
@@ -110,14 +110,14 @@ final class ContainerCluster implements Cluster {
 
     private List<String> stop(ContainerNode node) {
         end(node, ContainerNode::stop);
-        return witness.ended(node, "stopped");
+        return verifier.ended(node, "stopped");
     }
 
     @Override
     public Proof kill(NodeId id) {
         return verb("killed", id, rules::mustRun, node -> {
             end(node, ContainerNode::kill);
-            return witness.ended(node, "killed");
+            return verifier.ended(node, "killed");
         });
     }
 
@@ -136,7 +136,7 @@ final class ContainerCluster implements Cluster {
     public Proof pause(NodeId id) {
         return verb("paused", id, rules::mustListen, node -> {
             node.pause();
-            return witness.paused(node);
+            return verifier.paused(node);
         });
     }
 
@@ -144,7 +144,7 @@ final class ContainerCluster implements Cluster {
     public Proof resume(NodeId id) {
         return verb("resumed", id, rules::mustBePaused, node -> {
             node.resume();
-            return witness.running(node, "resumed");
+            return verifier.running(node, "resumed");
         });
     }
 
@@ -159,12 +159,12 @@ final class ContainerCluster implements Cluster {
 
     @Override
     public Proof wipe(NodeId id) {
-        return verb("wiped", id, rules::mustNotRun, node -> witness.wiped(node, node.wipe()));
+        return verb("wiped", id, rules::mustNotRun, node -> verifier.wiped(node, node.wipe()));
     }
 
     @Override
     public Kept keep(NodeId id) {
-        Path copy = ground.copies().next(id);
+        Path copy = resources.copies().next(id);
         return new Kept(copy, verb("kept", id, rules::mustNotRun, node -> Copies.keep(node, copy)));
     }
 
@@ -174,7 +174,7 @@ final class ContainerCluster implements Cluster {
                 "set back",
                 kept.node(),
                 rules::mustNotRun,
-                node -> ground.copies().setBack(node, kept));
+                node -> resources.copies().setBack(node, kept));
     }
 
     @Override
@@ -188,27 +188,27 @@ final class ContainerCluster implements Cluster {
                         id,
                         path,
                         length,
-                        shorter -> node.put(Map.of(node.recipe().place().data() + "/" + path, shorter))));
+                        shorter -> node.put(Map.of(node.containerSpec().layout().data() + "/" + path, shorter))));
     }
 
     @Override
     public Proof isolate(NodeId id) {
         mustBeAble(id, Capability.ISOLATE_ZOOKEEPER, Capability.ISOLATE_KAFKA, "it has no peers");
         return verb("isolated", id, rules::mustRun, node -> {
-            ground.isolations().isolate(node);
-            return witness.isolated(node);
+            resources.isolations().isolate(node);
+            return verifier.isolated(node);
         });
     }
 
     @Override
     public Proof rejoin(NodeId id) {
         return verb("rejoined", id, any -> {}, node -> {
-            List<String> healed = new ArrayList<>(ground.heal(id));
-            healed.addAll(ground.isolations().rejoin(node));
+            List<String> healed = new ArrayList<>(resources.heal(id));
+            healed.addAll(resources.isolations().rejoin(node));
             if (healed.isEmpty()) {
                 throw new ClusterException(Texts.of("{0} is not isolated, and no link of it is cut.", id));
             }
-            return witness.rejoined(node, healed);
+            return verifier.rejoined(node, healed);
         });
     }
 
@@ -223,7 +223,7 @@ final class ContainerCluster implements Cluster {
         }
         return verb(LinkVerb.CUT_FROM_PEER.id() + other, one, rules::mustRun, node -> {
             rules.mustRun(other);
-            return ground.cut(one, other);
+            return resources.cut(one, other);
         });
     }
 
@@ -257,20 +257,21 @@ final class ContainerCluster implements Cluster {
 
     @Override
     public String originalConfiguration(NodeId id) {
-        return node(id).recipe().files().text();
+        return node(id).containerSpec().files().text();
     }
 
     @Override
     public Proof configure(NodeId id, String text) {
         return verb("configured", id, any -> {}, node -> {
             node.configure(text);
-            return List.of(Texts.of("{0} was written", node.recipe().files().name()));
+            return List.of(
+                    Texts.of("{0} was written", node.containerSpec().files().name()));
         });
     }
 
     @Override
     public void close() {
-        ground.clear();
+        resources.clear();
     }
 
     private Proof verb(
@@ -283,7 +284,7 @@ final class ContainerCluster implements Cluster {
         ids.forEach(this::node);
         verbs.lock();
         try {
-            if (ground.isCleared()) {
+            if (resources.isCleared()) {
                 throw new ClusterException("This cluster has been closed; /reset brings up another.");
             }
             ids.forEach(condition);
@@ -296,7 +297,7 @@ final class ContainerCluster implements Cluster {
 
     private Proof proof(String past, NodeId id, Function<ContainerNode, List<String>> effect) {
         try {
-            Instant began = witness.clock().instant();
+            Instant began = verifier.clock().instant();
             return new Proof(id, past, began, effect.apply(node(id)));
         } catch (DockerException e) {
             throw new ClusterException(
@@ -315,6 +316,6 @@ final class ContainerCluster implements Cluster {
     }
 
     private ContainerNode node(NodeId id) {
-        return ground.node(id);
+        return resources.node(id);
     }
 }

@@ -31,51 +31,57 @@ import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
 /** One server's container: what can be done to it, and what it looks like from outside. Decides nothing. */
-public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String name, String container) {
+public record ContainerNode(Engine engine, Labels labels, ContainerSpec containerSpec, String name, String container) {
     private static final int TERM_SECONDS = 10;
     private static final Map<String, String> BOUNDED_LOG = Map.of("max-size", "8m", "max-file", "2");
 
     /** Creates the container, on the access network and among its peers, with its files in place; starts nothing. */
-    static ContainerNode create(Engine engine, Recipe recipe, String name, Networks networks, Labels labels) {
-        NodeId id = recipe.node().id();
+    static ContainerNode create(
+            Engine engine, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
+        NodeId id = containerSpec.node().id();
         String container = engine.ask(
                 Texts.of("creating {0}", id),
-                docker -> command(docker, recipe, name, networks, labels).exec().getId());
-        ContainerNode node = new ContainerNode(engine, labels, recipe, name, container);
+                docker -> command(docker, containerSpec, name, networks, labels)
+                        .exec()
+                        .getId());
+        ContainerNode node = new ContainerNode(engine, labels, containerSpec, name, container);
         networks.join(id, container);
-        node.put(recipe.allFiles());
+        node.put(containerSpec.allFiles());
         return node;
     }
 
     private static CreateContainerCmd command(
-            DockerClient docker, Recipe recipe, String name, Networks networks, Labels labels) {
-        ExposedPort inside = ExposedPort.tcp(Place.published(recipe.node()));
+            DockerClient docker, ContainerSpec containerSpec, String name, Networks networks, Labels labels) {
+        ExposedPort inside = ExposedPort.tcp(ImageLayout.published(containerSpec.node()));
         Map<String, String> marks = labels.ofRun();
-        marks.put(Labels.NODE, recipe.node().id().toString());
-        String alias = recipe.node().id().toString();
+        marks.put(Labels.NODE, containerSpec.node().id().toString());
+        String alias = containerSpec.node().id().toString();
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(networks.access())
-                .withExtraHosts(networks.addresses().hostsSeenBy(recipe.node().id()))
+                .withExtraHosts(
+                        networks.addresses().hostsSeenBy(containerSpec.node().id()))
                 // A port chosen by the engine would be open to the network, and another one after every start.
-                .withPortBindings(new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", recipe.port()), inside))
+                .withPortBindings(
+                        new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", containerSpec.port()), inside))
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, BOUNDED_LOG));
-        recipe.archive().volume().ifPresent(volume -> host.withBinds(Bind.parse(volume)));
-        CreateContainerCmd command = docker.createContainerCmd(recipe.image().name())
+        containerSpec.archive().volume().ifPresent(volume -> host.withBinds(Bind.parse(volume)));
+        CreateContainerCmd command = docker.createContainerCmd(
+                        containerSpec.image().name())
                 .withName(name)
                 // Engines hand out the host name as an alias on the access network too, where peers would be looked for
                 // in vain.
                 .withHostName("server-" + alias)
                 .withEntrypoint("java")
-                .withCmd(recipe.arguments())
+                .withCmd(containerSpec.arguments())
                 .withExposedPorts(inside)
                 .withLabels(marks)
                 .withHostConfig(host);
-        recipe.user().ifPresent(command::withUser);
+        containerSpec.user().ifPresent(command::withUser);
         return command;
     }
 
     NodeId id() {
-        return recipe.node().id();
+        return containerSpec.node().id();
     }
 
     /** What the engine says of it; a container that somebody removed is an error. */
@@ -139,18 +145,18 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
 
     /** A file of the data folder, whether or not the container runs. */
     Optional<byte[]> dataFile(String path) {
-        return contents().file(recipe.place().data() + "/" + path);
+        return contents().file(containerSpec.layout().data() + "/" + path);
     }
 
     String configuration() {
         return contents()
-                .file(recipe.configurationFile())
+                .file(containerSpec.configurationFile())
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElseThrow(() -> new ClusterException(Texts.of("Cannot read the configuration of {0}.", id())));
     }
 
     void configure(String text) {
-        put(Map.of(recipe.configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
+        put(Map.of(containerSpec.configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
     }
 
     List<String> log(int lines) {
@@ -168,8 +174,8 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
      */
     List<String> wipe() {
         empty();
-        NodeFiles anew = recipe.anew().get();
-        put(recipe.dataFiles(anew));
+        NodeFiles anew = containerSpec.anew().get();
+        put(containerSpec.dataFiles(anew));
         return anew.data().keySet().stream().sorted().toList();
     }
 
@@ -177,7 +183,7 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
     void keep(Path archive) throws IOException {
         engine.ask(Texts.of("reading the data folder of {0}", id()), docker -> {
             try (InputStream data = docker.copyArchiveFromContainerCmd(
-                            container, recipe.place().data())
+                            container, containerSpec.layout().data())
                     .exec()) {
                 return Files.copy(data, archive);
             } catch (IOException e) {
@@ -189,7 +195,7 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
     /** Lays into the stopped container what {@link #keep} has copied, and nothing else. */
     void putBack(Path archive) {
         empty();
-        String data = recipe.place().data();
+        String data = containerSpec.layout().data();
         // The archive begins with the folder's own name.
         String above = data.substring(0, Math.max(1, data.lastIndexOf('/')));
         effect("setting back", docker -> {
@@ -205,13 +211,14 @@ public record ContainerNode(Engine engine, Labels labels, Recipe recipe, String 
     }
 
     private void empty() {
-        String data = recipe.place().data();
-        List<String> left = Errand.run(
+        String data = containerSpec.layout().data();
+        List<String> left = OneShotContainer.run(
                         engine,
                         Texts.of("wiping {0}", id()),
                         "",
                         Map.of(),
-                        docker -> docker.createContainerCmd(recipe.image().name())
+                        docker -> docker.createContainerCmd(
+                                        containerSpec.image().name())
                                 .withEntrypoint("sh")
                                 .withCmd("-c", "rm -rf " + data + "/* " + data + "/.[!.]*; ls -A " + data)
                                 .withUser("0:0")

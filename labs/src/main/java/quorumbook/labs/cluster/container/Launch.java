@@ -48,7 +48,7 @@ final class Launch {
     /** Which class-data archive a node gets. */
     @FunctionalInterface
     interface Archives {
-        Recipe.Archive of(NodeSpec node, ImageStore.Found image);
+        ContainerSpec.Archive of(NodeSpec node, ImageStore.Found image);
     }
 
     /** @param toolbox an image with the ip command */
@@ -79,7 +79,7 @@ final class Launch {
         for (int attempt = 1; ; attempt++) {
             // The engine may refuse a standard port that looks free from here, and would do so each time.
             ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
-            ContainerCluster cluster = Halfway.never(() -> create(wanted));
+            ContainerCluster cluster = ShutdownGuard.never(() -> create(wanted));
             try {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase(Texts.of("starting {0}", spec.describe()));
@@ -108,15 +108,16 @@ final class Launch {
         Networks networks = Networks.create(engine, labels, name, ids);
         try {
             List<ContainerNode> created = Together.map(specs, node -> {
-                Recipe recipe = recipe(node, ports);
-                return ContainerNode.create(engine, recipe, name + "-" + node.id(), networks, labels);
+                ContainerSpec containerSpec = containerSpec(node, ports);
+                return ContainerNode.create(engine, containerSpec, name + "-" + node.id(), networks, labels);
             });
             Map<NodeId, ContainerNode> nodes = new HashMap<>();
             created.forEach(node -> nodes.put(node.id(), node));
             Links links = new Links(engine, networks, labels, toolbox);
             Copies copies = new Copies(folder.resolve(name));
-            ContainerGround ground = new ContainerGround(spec, networks, ports, nodes, links, copies).guarded();
-            return new ContainerCluster(engine, ground, capabilities);
+            ContainerResources resources =
+                    new ContainerResources(spec, networks, ports, nodes, links, copies).guarded();
+            return new ContainerCluster(engine, resources, capabilities);
         } catch (RuntimeException e) {
             removeAll(name, networks);
             ports.close();
@@ -124,11 +125,11 @@ final class Launch {
         }
     }
 
-    private Recipe recipe(NodeSpec node, LoopbackPorts ports) {
+    private ContainerSpec containerSpec(NodeSpec node, LoopbackPorts ports) {
         ConfigWriter writer = new ConfigWriter(spec, identity);
-        Supplier<NodeFiles> files = () -> writer.files(node.id(), Place.layout(spec, node, ports::of));
+        Supplier<NodeFiles> files = () -> writer.files(node.id(), ImageLayout.layout(spec, node, ports::of));
         ImageStore.Found image = Objects.requireNonNull(images.get(node.software()));
-        return new Recipe(node, image, files.get(), files, ports.of(node.id()), archives.of(node, image));
+        return new ContainerSpec(node, image, files.get(), files, ports.of(node.id()), archives.of(node, image));
     }
 
     /** After a failure half-way: what was created is known by its name alone. */

@@ -122,7 +122,7 @@ final class Links {
         HostConfig shared = HostConfig.newHostConfig()
                 .withNetworkMode("container:" + node.container())
                 .withCapAdd(Capability.NET_ADMIN);
-        Errand.run(
+        OneShotContainer.run(
                 engine,
                 Texts.of("changing the routes of {0}", node.id()),
                 "",

@@ -116,7 +116,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
     }
 
     void join(NodeId node, String container) {
-        ContainerNetwork place = new ContainerNetwork()
+        ContainerNetwork layout = new ContainerNetwork()
                 .withAliases(node.toString())
                 .withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(addresses.of(node)));
         engine.ask(
@@ -124,7 +124,7 @@ record Networks(Engine engine, String access, String peers, Subnet addresses) {
                 docker -> docker.connectToNetworkCmd()
                         .withNetworkId(peers)
                         .withContainerId(container)
-                        .withContainerNetwork(place)
+                        .withContainerNetwork(layout)
                         .exec());
     }
 

@@ -20,10 +20,10 @@ record SoftLinks(String folder, Map<String, String> targets) {
     Map<String, byte[]> follow(Map<String, byte[]> files) {
         Map<String, byte[]> all = new TreeMap<>(files);
         targets.forEach((link, target) -> inFolder(link, target)
-                .ifPresent(place -> files.forEach((name, content) -> {
-                    boolean isBehind = name.equals(place) || name.startsWith(place + "/");
+                .ifPresent(layout -> files.forEach((name, content) -> {
+                    boolean isBehind = name.equals(layout) || name.startsWith(layout + "/");
                     if (isBehind && link.length() + name.length() <= LONGEST) {
-                        all.putIfAbsent(link + name.substring(place.length()), content);
+                        all.putIfAbsent(link + name.substring(layout.length()), content);
                     }
                 })));
         return all;
@@ -40,7 +40,7 @@ record SoftLinks(String folder, Map<String, String> targets) {
                 steps.addLast(step);
             }
         }
-        String place = "/" + String.join("/", steps);
-        return place.startsWith(folder + "/") ? Optional.of(place.substring(folder.length() + 1)) : Optional.empty();
+        String layout = "/" + String.join("/", steps);
+        return layout.startsWith(folder + "/") ? Optional.of(layout.substring(folder.length() + 1)) : Optional.empty();
     }
 }

@@ -34,7 +34,7 @@ public final class Tar {
                 TarArchiveEntry entry = new TarArchiveEntry(file.getKey().substring(1));
                 entry.setSize(file.getValue().length);
                 entry.setMode(entry.isDirectory() ? 040755 : 0100644);
-                entry.setIds(Place.OWNER, Place.OWNER);
+                entry.setIds(ImageLayout.OWNER, ImageLayout.OWNER);
                 tar.putArchiveEntry(entry);
                 tar.write(file.getValue());
                 tar.closeArchiveEntry();
@@ -71,7 +71,7 @@ public final class Tar {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
             TarArchiveEntry entry = new TarArchiveEntry(name + "/");
             entry.setMode(040755);
-            entry.setIds(Place.NOBODY, Place.NOBODY);
+            entry.setIds(ImageLayout.NOBODY, ImageLayout.NOBODY);
             tar.putArchiveEntry(entry);
             tar.closeArchiveEntry();
         } catch (IOException e) {

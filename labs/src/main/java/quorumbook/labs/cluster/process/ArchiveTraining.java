@@ -26,17 +26,17 @@ final class ArchiveTraining {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final ProcessBackend backend;
-    private final Workshop workshop;
+    private final ProcessEnvironment environment;
     private final Run run;
 
-    ArchiveTraining(ProcessBackend backend, Workshop workshop, Run run) {
+    ArchiveTraining(ProcessBackend backend, ProcessEnvironment environment, Run run) {
         this.backend = backend;
-        this.workshop = workshop;
+        this.environment = environment;
         this.run = run;
     }
 
     void trainWhatIsMissing(List<Software> wanted) throws IOException {
-        Path folder = workshop.archives().folder();
+        Path folder = environment.archives().folder();
         Files.createDirectories(folder);
         try (FileChannel file =
                         FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -45,7 +45,7 @@ final class ArchiveTraining {
                 return;
             }
             for (Software software : wanted) {
-                if (workshop.archives().of(software).isEmpty()) {
+                if (environment.archives().of(software).isEmpty()) {
                     train(software);
                 }
             }
@@ -55,9 +55,9 @@ final class ArchiveTraining {
     }
 
     private void train(Software software) throws IOException {
-        Path draft = workshop.archives().draft(software, run.id());
+        Path draft = environment.archives().draft(software, run.id());
         NodeId node = software == Software.ZOOKEEPER ? NodeId.zk(2) : NodeId.kafka(1);
-        Commands commands = workshop.commands(run).training(node, draft);
+        Commands commands = environment.commands(run).training(node, draft);
         try (ProcessCluster cluster = backend.launch(shape(software), run, commands, Progress.silent())) {
             cluster.awaitReady(PATIENCE, Progress.silent());
             if (software == Software.ZOOKEEPER) {
@@ -67,7 +67,7 @@ final class ArchiveTraining {
             }
             cluster.stop(node);
             if (Files.exists(draft)) {
-                workshop.archives().adopt(software, draft);
+                environment.archives().adopt(software, draft);
             }
         } finally {
             Files.deleteIfExists(draft);

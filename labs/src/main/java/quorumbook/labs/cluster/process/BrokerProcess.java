@@ -23,7 +23,7 @@ final class BrokerProcess implements StandaloneBroker {
     private final Path folder;
     private final List<String> command;
     private final PidFiles pids;
-    private @Nullable Child child;
+    private @Nullable ServerProcess child;
     private boolean closed;
 
     private BrokerProcess(Path folder, List<String> command, PidFiles pids) {
@@ -51,7 +51,7 @@ final class BrokerProcess implements StandaloneBroker {
         }
         kill();
         try {
-            Child started = Child.start(command, folder, folder.resolve(CONSOLE));
+            ServerProcess started = ServerProcess.start(command, folder, folder.resolve(CONSOLE));
             child = started;
             pids.add(started);
         } catch (IOException e) {
@@ -61,7 +61,7 @@ final class BrokerProcess implements StandaloneBroker {
 
     @Override
     public synchronized void kill() {
-        Child running = child;
+        ServerProcess running = child;
         if (running == null) {
             return;
         }

@@ -48,12 +48,12 @@ final class Checkpoints {
         Path console = scratch.resolve("format.log");
         Files.createDirectories(data);
         Files.writeString(config, KRaftIdentity.formatConfiguration("./data"));
-        List<String> command = new ArrayList<>(List.of(Child.java()));
+        List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
         command.addAll(JvmFlags.tuned(Software.KAFKA));
         command.addAll(List.of("-cp", classPath.text(Software.KAFKA), "kafka.tools.StorageTool", "format"));
         command.addAll(List.of(
                 "-t", Uuid.randomUuid().toString(), "-c", config.getFileName().toString()));
-        Child child = Child.start(command, scratch, console);
+        ServerProcess child = ServerProcess.start(command, scratch, console);
         try {
             boolean ended = child.awaitEnd(PATIENCE);
             if (!ended || child.exitCode() != 0) {

@@ -44,7 +44,7 @@ final class Node {
     private final Disk disk;
     private final NodePorts ports;
     private final PidFiles pids;
-    private volatile @Nullable Child child;
+    private volatile @Nullable ServerProcess child;
     private volatile Fate fate = Fate.ENDED;
 
     /** @param folder in which the server is started: what we write for it and what it prints lie there */
@@ -75,7 +75,7 @@ final class Node {
     /** Seen from outside; whether it is isolated is not for the node to say. */
     Condition condition() {
         Fate now = fate;
-        Child current = child;
+        ServerProcess current = child;
         if (now == Fate.ENDED || current == null) {
             return Condition.STOPPED;
         }
@@ -109,7 +109,7 @@ final class Node {
                     "Port {0} of {1} is held by another program on this machine. End that program, or {2}.",
                     taken.get(), id(), ports.others()));
         }
-        Child started = Child.start(command, folder, folder.resolve(CONSOLE));
+        ServerProcess started = ServerProcess.start(command, folder, folder.resolve(CONSOLE));
         child = started;
         fate = Fate.RUNNING;
         pids.add(started);
@@ -117,7 +117,7 @@ final class Node {
     }
 
     List<String> stop() throws InterruptedException {
-        Child current = running();
+        ServerProcess current = running();
         Fate before = fate;
         fate = Fate.ENDED;
         current.terminate();
@@ -131,7 +131,7 @@ final class Node {
     }
 
     List<String> kill() throws InterruptedException {
-        Child current = running();
+        ServerProcess current = running();
         fate = Fate.ENDED;
         current.kill();
         if (!current.awaitEnd(SIGNAL_PATIENCE)) {
@@ -140,7 +140,7 @@ final class Node {
         return ended(current, Texts.of("process {0} is gone", current.pid()));
     }
 
-    private List<String> ended(Child gone, String how) {
+    private List<String> ended(ServerProcess gone, String how) {
         pids.remove(gone);
         List<String> evidence = new ArrayList<>(List.of(how));
         if (Ports.refuses(ports.address().client().port())) {
@@ -150,7 +150,7 @@ final class Node {
     }
 
     List<String> pause() throws InterruptedException {
-        Child current = running();
+        ServerProcess current = running();
         Signals.freeze(current.pid());
         awaitState(current.pid(), "T", true);
         fate = Fate.FROZEN;
@@ -158,7 +158,7 @@ final class Node {
     }
 
     List<String> resume() throws InterruptedException {
-        Child current = running();
+        ServerProcess current = running();
         Signals.thaw(current.pid());
         awaitState(current.pid(), "T", false);
         fate = Fate.RUNNING;
@@ -228,7 +228,7 @@ final class Node {
     /** Ends the process at once, whatever its condition, without waiting. */
     void end() {
         fate = Fate.ENDED;
-        Child current = child;
+        ServerProcess current = child;
         if (current != null) {
             current.kill();
         }
@@ -237,14 +237,14 @@ final class Node {
 
     /** Waits for the end of a process that {@link #end} has killed. */
     void awaitEnd() throws InterruptedException {
-        Child current = child;
+        ServerProcess current = child;
         if (current != null && current.awaitEnd(SIGNAL_PATIENCE)) {
             pids.remove(current);
         }
     }
 
-    private Child running() {
-        Child current = child;
+    private ServerProcess running() {
+        ServerProcess current = child;
         if (current == null) {
             throw new IllegalStateException(id() + " has no process");
         }

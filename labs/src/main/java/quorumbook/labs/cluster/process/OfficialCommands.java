@@ -71,7 +71,7 @@ final class OfficialCommands implements Commands {
 
     private List<String> java(NodeSpec node, NodeFiles files, List<String> flags, List<String> main) {
         List<String> java =
-                new ArrayList<>(List.of(Child.java(), PidFiles.mark(run), "-Dquorumbook.node=" + node.id()));
+                new ArrayList<>(List.of(ServerProcess.java(), PidFiles.mark(run), "-Dquorumbook.node=" + node.id()));
         java.addAll(flags);
         java.addAll(JvmFlags.properties(node.software(), "./" + files.logName()));
         java.addAll(List.of("-cp", classPath.text(node.software())));

@@ -41,14 +41,14 @@ final class PidFiles {
         return "-Dquorumbook.run=" + run;
     }
 
-    void add(Child child) throws IOException {
+    void add(ServerProcess child) throws IOException {
         Files.createDirectories(folder);
         String birth =
                 child.handle().info().startInstant().map(Instant::toString).orElse("");
         Files.writeString(folder.resolve(String.valueOf(child.pid())), birth);
     }
 
-    void remove(Child child) {
+    void remove(ServerProcess child) {
         try {
             Files.deleteIfExists(folder.resolve(String.valueOf(child.pid())));
         } catch (IOException e) {

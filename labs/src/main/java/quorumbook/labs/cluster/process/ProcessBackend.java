@@ -42,7 +42,7 @@ public final class ProcessBackend implements Backend {
             "For the Kafka lessons, start Docker Desktop before Quorumbook, or run Quorumbook in WSL 2.";
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
 
-    private final Map<Path, Workshop> workshops;
+    private final Map<Path, ProcessEnvironment> environments;
     private final ClientPorts clientPorts;
     private final String system;
 
@@ -54,15 +54,15 @@ public final class ProcessBackend implements Backend {
         this(new ConcurrentHashMap<>(), ClientPorts.RANDOM, system);
     }
 
-    private ProcessBackend(Map<Path, Workshop> workshops, ClientPorts clientPorts, String system) {
-        this.workshops = workshops;
+    private ProcessBackend(Map<Path, ProcessEnvironment> environments, ClientPorts clientPorts, String system) {
+        this.environments = environments;
         this.clientPorts = clientPorts;
         this.system = system;
     }
 
     @Override
     public Backend onStandardPorts() {
-        return new ProcessBackend(workshops, ClientPorts.STANDARD, system);
+        return new ProcessBackend(environments, ClientPorts.STANDARD, system);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class ProcessBackend implements Backend {
 
     @Override
     public Cluster launch(ClusterSpec spec, Run run, Progress progress) {
-        return launch(spec, run, workshop(run).commands(run), progress);
+        return launch(spec, run, environment(run).commands(run), progress);
     }
 
     ProcessCluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
@@ -103,8 +103,8 @@ public final class ProcessBackend implements Backend {
             throw new ClusterException(NOT_ON_WINDOWS + KAFKA_ON_WINDOWS);
         }
         progress.phase(Texts.of("preparing {0}", spec.describe()));
-        ClusterGround ground = workshop(run).prepare(spec, run, commands, clientPorts);
-        ProcessCluster cluster = new ProcessCluster(ground, capabilities(spec), OpenClusters::remove);
+        ProcessResources resources = environment(run).prepare(spec, run, commands, clientPorts);
+        ProcessCluster cluster = new ProcessCluster(resources, capabilities(spec), OpenClusters::remove);
         OpenClusters.add(cluster);
         try {
             if (spec.initially() == Initially.RUNNING) {
@@ -127,7 +127,7 @@ public final class ProcessBackend implements Backend {
             throw new ClusterException(
                     Texts.of("{0}Run Quorumbook in WSL 2, or use an existing Kafka cluster.", NOT_ON_WINDOWS));
         }
-        StandaloneBroker broker = workshop(run).prepareBroker(run, settings);
+        StandaloneBroker broker = environment(run).prepareBroker(run, settings);
         try {
             broker.start();
             return broker;
@@ -146,7 +146,7 @@ public final class ProcessBackend implements Backend {
         List<String> removed = new ArrayList<>();
         for (String dead : run.dead()) {
             try {
-                removed.addAll(Workshop.sweep(run, dead));
+                removed.addAll(ProcessEnvironment.sweep(run, dead));
             } catch (IOException e) {
                 LOG.warn("run {} was not swept", dead, e);
             }
@@ -164,7 +164,7 @@ public final class ProcessBackend implements Backend {
     @Override
     public void warm(Run run, Set<Software> software) {
         try {
-            new ArchiveTraining(this, workshop(run), run)
+            new ArchiveTraining(this, environment(run), run)
                     .trainWhatIsMissing(software.stream().filter(this::canRun).toList());
         } catch (IOException | ClusterException e) {
             // Nothing is lost: servers start without, more slowly.
@@ -188,7 +188,7 @@ public final class ProcessBackend implements Backend {
 
         @Override
         public Running launch(ClusterSpec spec, Run run) {
-            Commands commands = new OfficialCommands(run.id(), workshop(run).classPath());
+            Commands commands = new OfficialCommands(run.id(), environment(run).classPath());
             ProcessCluster cluster = ProcessBackend.this.launch(spec, run, commands, Progress.silent());
             try {
                 cluster.awaitReady(PATIENCE, Progress.silent());
@@ -225,8 +225,8 @@ public final class ProcessBackend implements Backend {
         return findings;
     }
 
-    private Workshop workshop(Run run) {
-        return workshops.computeIfAbsent(run.state().toAbsolutePath(), Workshop::at);
+    private ProcessEnvironment environment(Run run) {
+        return environments.computeIfAbsent(run.state().toAbsolutePath(), ProcessEnvironment::at);
     }
 
     private static long count(ClusterSpec spec, NodeId.Kind kind) {

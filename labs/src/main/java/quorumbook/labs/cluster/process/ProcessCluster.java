@@ -36,18 +36,18 @@ import quorumbook.labs.text.Texts;
 
 /** A cluster of child processes: each verb looks whether it makes sense, acts, and brings back what it saw. */
 final class ProcessCluster implements Cluster {
-    private final ClusterGround ground;
+    private final ProcessResources resources;
     private final Set<Capability> capabilities;
     private final Consumer<ProcessCluster> whenClosed;
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     private final VerbRules rules = new VerbRules(this);
     private final ReentrantLock verbs = new ReentrantLock();
 
-    ProcessCluster(ClusterGround ground, Set<Capability> capabilities, Consumer<ProcessCluster> whenClosed) {
-        this.ground = ground;
+    ProcessCluster(ProcessResources resources, Set<Capability> capabilities, Consumer<ProcessCluster> whenClosed) {
+        this.resources = resources;
         this.capabilities = capabilities;
         this.whenClosed = whenClosed;
-        ground.nodes().forEach(node -> nodes.put(node.id(), node));
+        resources.nodes().forEach(node -> nodes.put(node.id(), node));
     }
 
     /** What a verb does once its condition holds; brings back the evidence. */
@@ -57,7 +57,7 @@ final class ProcessCluster implements Cluster {
 
     @Override
     public ClusterSpec spec() {
-        return ground.spec();
+        return resources.spec();
     }
 
     @Override
@@ -73,7 +73,7 @@ final class ProcessCluster implements Cluster {
     @Override
     public Condition condition(NodeId id) {
         Condition condition = node(id).condition();
-        return condition == Condition.RUNNING && ground.isolations().isIsolated(id) ? Condition.ISOLATED : condition;
+        return condition == Condition.RUNNING && resources.isolations().isIsolated(id) ? Condition.ISOLATED : condition;
     }
 
     @Override
@@ -90,9 +90,9 @@ final class ProcessCluster implements Cluster {
     }
 
     private List<String> start(Node node) throws IOException, InterruptedException {
-        ground.takeOver(node);
-        List<String> evidence = node.start(ground.command(node));
-        if (ground.isCleared()) {
+        resources.takeOver(node);
+        List<String> evidence = node.start(resources.command(node));
+        if (resources.isCleared()) {
             // close() did not wait for us, and has ended all that ran when it looked.
             node.end();
         }
@@ -131,12 +131,12 @@ final class ProcessCluster implements Cluster {
 
     @Override
     public Proof wipe(NodeId id) {
-        return verb("wiped", id, rules::mustNotRun, node -> node.wipe(ground.files(node)));
+        return verb("wiped", id, rules::mustNotRun, node -> node.wipe(resources.files(node)));
     }
 
     @Override
     public Kept keep(NodeId id) {
-        Path copy = ground.copies().next(id);
+        Path copy = resources.copies().next(id);
         return new Kept(copy, verb("kept", id, rules::mustNotRun, node -> Copies.keep(node.disk(), copy)));
     }
 
@@ -146,7 +146,7 @@ final class ProcessCluster implements Cluster {
                 "set back",
                 kept.node(),
                 rules::mustNotRun,
-                node -> ground.copies().setBack(node.disk(), kept));
+                node -> resources.copies().setBack(node.disk(), kept));
     }
 
     @Override
@@ -166,12 +166,13 @@ final class ProcessCluster implements Cluster {
     @Override
     public Proof isolate(NodeId id) {
         mustBeIsolable(id, Capability.ISOLATE_ZOOKEEPER);
-        return verb("isolated", id, rules::mustRun, node -> ground.isolations().isolate(id));
+        return verb(
+                "isolated", id, rules::mustRun, node -> resources.isolations().isolate(id));
     }
 
     @Override
     public Proof rejoin(NodeId id) {
-        return verb("rejoined", id, node -> {}, node -> ground.isolations().rejoin(id));
+        return verb("rejoined", id, node -> {}, node -> resources.isolations().rejoin(id));
     }
 
     @Override
@@ -182,7 +183,7 @@ final class ProcessCluster implements Cluster {
                 LinkVerb.CUT_FROM_PEER.id() + other,
                 one,
                 rules::mustRun,
-                node -> ground.isolations().cut(one, other));
+                node -> resources.isolations().cut(one, other));
     }
 
     @Override
@@ -193,7 +194,7 @@ final class ProcessCluster implements Cluster {
                 Texts.of("late for {0}", other),
                 one,
                 rules::mustRun,
-                node -> ground.isolations().delay(one, other, by));
+                node -> resources.isolations().delay(one, other, by));
     }
 
     @Override
@@ -243,7 +244,7 @@ final class ProcessCluster implements Cluster {
     @Override
     public String configuration(NodeId id) {
         try {
-            return ground.configuration(node(id));
+            return resources.configuration(node(id));
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot read the configuration of {0} ({1}).", id, e.getMessage()), e);
         }
@@ -251,13 +252,13 @@ final class ProcessCluster implements Cluster {
 
     @Override
     public String originalConfiguration(NodeId id) {
-        return ground.files(node(id)).text();
+        return resources.files(node(id)).text();
     }
 
     @Override
     public Proof configure(NodeId id, String text) {
         return verb("configured", id, any -> {}, node -> {
-            Path file = Files.writeString(ground.configurationFile(node), text);
+            Path file = Files.writeString(resources.configurationFile(node), text);
             return List.of(Texts.of("{0} was written", file.getFileName()));
         });
     }
@@ -265,7 +266,7 @@ final class ProcessCluster implements Cluster {
     @Override
     public void close() {
         // Only then: a JVM that is shutting down waits for those that are open, not for those that are half closed.
-        ground.clear();
+        resources.clear();
         whenClosed.accept(this);
     }
 
@@ -277,7 +278,7 @@ final class ProcessCluster implements Cluster {
         ids.forEach(this::node);
         verbs.lock();
         try {
-            if (ground.isCleared()) {
+            if (resources.isCleared()) {
                 throw new ClusterException("This cluster has been closed; /reset brings up another.");
             }
             ids.forEach(condition);
@@ -301,7 +302,7 @@ final class ProcessCluster implements Cluster {
     }
 
     private Node node(NodeId id) {
-        return Objects.requireNonNull(nodes.get(ground.spec().node(id).id()));
+        return Objects.requireNonNull(nodes.get(resources.spec().node(id).id()));
     }
 
     private void mustBePausable() {

@@ -40,7 +40,7 @@ final class TunedCommands implements Commands {
     public List<String> start(NodeSpec node, NodeFiles files) {
         Software software = node.software();
         List<String> java = new ArrayList<>();
-        java.add(Child.java());
+        java.add(ServerProcess.java());
         java.add(PidFiles.mark(run));
         java.add("-Dquorumbook.node=" + node.id());
         java.addAll(JvmFlags.tuned(software));

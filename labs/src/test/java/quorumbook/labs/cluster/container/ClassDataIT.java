@@ -37,12 +37,12 @@ class ClassDataIT {
     @Test
     void serversUseTheArchiveOnceItIsMade() throws Exception {
         try (Run run = Run.begin(state)) {
-            assertThat(memoryOfAServer(run)).doesNotContain(Place.ARCHIVE);
+            assertThat(memoryOfAServer(run)).doesNotContain(ImageLayout.ARCHIVE);
 
             backend.warm(run, Set.of(Software.ZOOKEEPER));
 
-            assertThat(memoryOfAServer(run)).contains(Place.ARCHIVE);
-            new ClassData(engine, Labels.of(run), Keepsakes.of(run)).tidy(Set.of());
+            assertThat(memoryOfAServer(run)).contains(ImageLayout.ARCHIVE);
+            new ClassData(engine, Labels.of(run), ImageInfoCache.of(run)).tidy(Set.of());
         }
     }
 

@@ -60,9 +60,10 @@ class EngineChoiceTest {
         Path socket = folder.resolve("pipe");
         try (FakeEngine engine = new FakeEngine(socket, Map.of("/version", DOCKER, known, "{}"))) {
             EngineAddress address = new EngineAddress.Foreign(URI.create("unix://" + socket));
-            Survey survey = new Survey(address, Images.configured(Map.of(), name -> Optional.empty()));
-            assertThat(survey.availability().why()).contains(expected);
-            assertThat(survey.availabilityOffline().why().contains("not here")).isEqualTo(known.equals("/nothing"));
+            EngineCheck engineCheck = new EngineCheck(address, Images.configured(Map.of(), name -> Optional.empty()));
+            assertThat(engineCheck.availability().why()).contains(expected);
+            assertThat(engineCheck.availabilityOffline().why().contains("not here"))
+                    .isEqualTo(known.equals("/nothing"));
         }
     }
 

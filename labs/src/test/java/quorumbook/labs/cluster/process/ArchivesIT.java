@@ -29,7 +29,7 @@ class ArchivesIT {
     void areMadeOnceUsedAndPassedOverWhenCorrupt() throws IOException {
         ProcessBackend backend = new ProcessBackend();
         try (Run run = Run.begin(state)) {
-            Archives archives = Workshop.at(state).archives();
+            Archives archives = ProcessEnvironment.at(state).archives();
             assertThat(archives.of(Software.ZOOKEEPER)).isEmpty();
 
             backend.warm(run, Set.of(Software.ZOOKEEPER));
@@ -37,7 +37,8 @@ class ArchivesIT {
             assertThat(usedBy(backend, run)).contains(archive.getFileName().toString());
 
             corrupt(archive);
-            assertThat(Workshop.at(state).archives().of(Software.ZOOKEEPER)).isEmpty();
+            assertThat(ProcessEnvironment.at(state).archives().of(Software.ZOOKEEPER))
+                    .isEmpty();
             assertThat(usedBy(new ProcessBackend(), run)).doesNotContain("SharedArchiveFile");
         }
         assertThat(state.resolve("runs")).isEmptyDirectory();
@@ -52,7 +53,8 @@ class ArchivesIT {
                 Run run = Run.begin(state)) {
             assertThat(lock.isValid()).isTrue();
             new ProcessBackend().warm(run, Set.of(Software.ZOOKEEPER));
-            assertThat(Workshop.at(state).archives().of(Software.ZOOKEEPER)).isEmpty();
+            assertThat(ProcessEnvironment.at(state).archives().of(Software.ZOOKEEPER))
+                    .isEmpty();
         }
     }
 

@@ -45,7 +45,7 @@ class DetachmentTest {
 
     private static Process start(Detachment detachment) throws IOException {
         List<String> java = List.of(
-                Child.java(),
+                ServerProcess.java(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),

@@ -23,7 +23,7 @@ class KafkaOnWindowsTest {
             assertThatThrownBy(() -> windows.launch(KRaft.combined(1), run, Progress.silent()))
                     .isInstanceOf(ClusterException.class)
                     .hasMessageContainingAll("Docker Desktop", "WSL 2");
-            assertThat(run.folder().resolve(Workshop.FOLDER)).doesNotExist();
+            assertThat(run.folder().resolve(ProcessEnvironment.FOLDER)).doesNotExist();
         }
     }
 

@@ -103,7 +103,7 @@ class LeavingNothingBehindIT {
 
     private Started start() throws IOException {
         List<String> command = List.of(
-                Child.java(),
+                ServerProcess.java(),
                 "-XX:TieredStopAtLevel=1",
                 "-D" + Installation.HOME + "=" + System.getProperty(Installation.HOME),
                 "-cp",

@@ -88,7 +88,7 @@ class TakenPortIT {
     private static void forkUntilInterrupted() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                new ProcessBuilder(Child.java(), "-version")
+                new ProcessBuilder(ServerProcess.java(), "-version")
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start()

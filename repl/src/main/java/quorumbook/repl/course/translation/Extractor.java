@@ -61,7 +61,7 @@ public final class Extractor {
                             + JTE + "report/.*"),
             new Area(
                     "servers",
-                    LABS + "(cluster/(?!config)|cell/Limit\\.|fault/|observe/|await/|workload/).*|" + REPL
+                    LABS + "(cluster/(?!config)|sandbox/ResourceLimit\\.|fault/|observe/|await/|workload/).*|" + REPL
                             + "runtime/.*"));
 
     private static final Pattern IN_TEMPLATE =

@@ -3,7 +3,7 @@ package quorumbook.repl.engine.jvm;
 import java.util.Optional;
 import quorumbook.agent.Channel;
 import quorumbook.agent.Frame;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
 
 /** What is still taken from a JVM. Whoever writes may be a stranger: at the first limit that is reached it is ended. */
 final class Allowance {
@@ -21,7 +21,7 @@ final class Allowance {
     private long logged;
     // Touched by the thread that hears standard error alone.
     private long complained;
-    private volatile Optional<Limit> limit = Optional.empty();
+    private volatile Optional<ResourceLimit> limit = Optional.empty();
     private volatile boolean withdrawn;
 
     /** @param kill ends the JVM at once */
@@ -53,33 +53,33 @@ final class Allowance {
     boolean takes(Frame frame) {
         if (frame.channel() == Channel.LOG) {
             logged += frame.payload().length + COST_OF_A_FRAME;
-            return mayGoOn(logged <= Math.max(MAX_LOG_BYTES, bounds.mostOutput()), Limit.OUTPUT);
+            return mayGoOn(logged <= Math.max(MAX_LOG_BYTES, bounds.mostOutput()), ResourceLimit.OUTPUT);
         }
         boolean printed = frame.channel() == Channel.OUT || frame.channel() == Channel.ERR;
         heard += frame.payload().length + (printed ? 0 : COST_OF_A_FRAME);
-        return mayGoOn(heard <= bounds.mostOutput(), Limit.OUTPUT);
+        return mayGoOn(heard <= bounds.mostOutput(), ResourceLimit.OUTPUT);
     }
 
     /** So much more went on to a server, as {@link Gateway#heard} counts it, or came back in long answers. */
     void passed(long cost) {
-        mayGoOn(ground.lets(cost), Limit.TRAFFIC);
+        mayGoOn(ground.lets(cost), ResourceLimit.TRAFFIC);
     }
 
     /** So many bytes more were written by the JVM itself. */
     void complained(int bytes) {
         complained += bytes;
-        mayGoOn(complained <= bounds.mostOutput(), Limit.OUTPUT);
+        mayGoOn(complained <= bounds.mostOutput(), ResourceLimit.OUTPUT);
     }
 
     /** Tells the same; where something must not go on, its JVM ends. */
-    boolean mayGoOn(boolean goesOn, Limit otherwise) {
+    boolean mayGoOn(boolean goesOn, ResourceLimit otherwise) {
         if (!goesOn) {
             exceeded(otherwise);
         }
         return goesOn;
     }
 
-    synchronized void exceeded(Limit what) {
+    synchronized void exceeded(ResourceLimit what) {
         if (limit.isEmpty()) {
             limit = Optional.of(what);
             kill.run();
@@ -87,7 +87,7 @@ final class Allowance {
     }
 
     /** What was reached first. */
-    Optional<Limit> reached() {
+    Optional<ResourceLimit> reached() {
         return limit;
     }
 }

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import quorumbook.agent.Channel;
 import quorumbook.agent.FrameOutput;
-import quorumbook.labs.cell.Cell;
-import quorumbook.labs.cell.Limit;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.labs.text.Texts;
 
 /** A running JVM with our agent in it. One command at a time; everything else from any thread. */
@@ -21,7 +21,7 @@ public final class ChildJvm implements AutoCloseable {
     private static final long STOPPING_MILLIS = 200;
     private static final long PATIENCE_MILLIS = 1500;
 
-    private final Cell cell;
+    private final SandboxedJvm jvm;
     private final Ground ground;
     private final Bounds bounds;
     private final Listener listener;
@@ -33,16 +33,16 @@ public final class ChildJvm implements AutoCloseable {
     private final Exchange exchange = new Exchange();
     private volatile boolean closing;
 
-    private ChildJvm(Cell cell, Ground ground, Listener listener) {
-        this.cell = cell;
+    private ChildJvm(SandboxedJvm jvm, Ground ground, Listener listener) {
+        this.jvm = jvm;
         this.ground = ground;
         this.bounds = ground.bounds();
         this.listener = listener;
-        this.frames = new FrameOutput(cell.input());
-        this.allowance = new Allowance(ground, cell::kill);
+        this.frames = new FrameOutput(jvm.input());
+        this.allowance = new Allowance(ground, jvm::kill);
         this.gateway = new Gateway(frames, bounds.mostWaiting(), allowance::passed);
-        this.attendant = new Attendant(frames, listener, bounds.mostWaiting(), cell::kill);
-        this.hearing = new Hearing(cell, listener, exchange, gateway, attendant, allowance, this::leave);
+        this.attendant = new Attendant(frames, listener, bounds.mostWaiting(), jvm::kill);
+        this.hearing = new Hearing(jvm, listener, exchange, gateway, attendant, allowance, this::leave);
     }
 
     /** Starts the JVM and returns at once; the first command waits until it is up. */
@@ -55,7 +55,7 @@ public final class ChildJvm implements AutoCloseable {
 
     /** The id of its process, 0 where it has none on this machine. */
     public long pid() {
-        return cell.pid();
+        return jvm.pid();
     }
 
     /** The processor time that it has used so far, without what it has started; nothing where that cannot be known here. */
@@ -71,7 +71,7 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     public boolean isAlive() {
-        return !exchange.hasEnded() && cell.isAlive();
+        return !exchange.hasEnded() && jvm.isAlive();
     }
 
     /**
@@ -85,7 +85,7 @@ public final class ChildJvm implements AutoCloseable {
             try {
                 gateway.open(addresses, ensemble);
             } catch (IOException e) {
-                cell.kill();
+                jvm.kill();
                 throw new JvmEnded(ending());
             }
         }
@@ -112,7 +112,7 @@ public final class ChildJvm implements AutoCloseable {
     private void killUnless(CountDownLatch done) {
         try {
             if (!done.await(LONGEST_REPLY_SECONDS, TimeUnit.SECONDS)) {
-                cell.kill();
+                jvm.kill();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -127,7 +127,7 @@ public final class ChildJvm implements AutoCloseable {
                 frames.write(Channel.COMMAND, command);
             } catch (IOException e) {
                 // It is ending: the wait for the reply says how.
-                cell.kill();
+                jvm.kill();
             }
         });
     }
@@ -152,7 +152,7 @@ public final class ChildJvm implements AutoCloseable {
         try {
             frames.write(Channel.STOP, new byte[0]);
         } catch (IOException e) {
-            cell.kill();
+            jvm.kill();
         }
     }
 
@@ -172,30 +172,30 @@ public final class ChildJvm implements AutoCloseable {
 
     public void kill() {
         allowance.withdraw();
-        cell.kill();
+        jvm.kill();
     }
 
     /** As {@link #kill}; returns when it is gone. */
     public void killAndWait() throws InterruptedException {
         allowance.withdraw();
-        cell.kill();
-        cell.end();
+        jvm.kill();
+        jvm.end();
         // By now no kernel would keep its connections.
         gateway.close();
     }
 
     /** Freezes it; returns when it stands still or is gone. */
     public void pause() throws IOException, InterruptedException {
-        cell.pause();
+        jvm.pause();
     }
 
     /** Lets it go on. */
     public void resume() throws IOException, InterruptedException {
-        cell.resume();
+        jvm.resume();
     }
 
     public boolean isPaused() {
-        return cell.isPaused();
+        return jvm.isPaused();
     }
 
     /** How it ended; waits for the end. */
@@ -217,14 +217,14 @@ public final class ChildJvm implements AutoCloseable {
     private void closeWithin(long time, TimeUnit unit) {
         closing = true;
         try {
-            cell.input().close();
-            if (!cell.awaitEnd(time, unit)) {
-                cell.kill();
+            jvm.input().close();
+            if (!jvm.awaitEnd(time, unit)) {
+                jvm.kill();
             }
         } catch (IOException e) {
-            cell.kill();
+            jvm.kill();
         } catch (InterruptedException e) {
-            cell.kill();
+            jvm.kill();
             Thread.currentThread().interrupt();
         }
     }
@@ -236,7 +236,7 @@ public final class ChildJvm implements AutoCloseable {
             }
         } catch (TimeoutException e) {
             hearing.lastWords().add(Texts.of("no greeting within {0} s", bounds.longestStart()));
-            cell.kill();
+            jvm.kill();
             throw new JvmEnded(ending());
         }
     }
@@ -256,8 +256,8 @@ public final class ChildJvm implements AutoCloseable {
     /** A shutdown hook of the learner's may never end. Who closes the JVM has a patience of their own. */
     private void endWithinPatience() {
         try {
-            if (!closing && !cell.awaitEnd(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
-                cell.kill();
+            if (!closing && !jvm.awaitEnd(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+                jvm.kill();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -267,14 +267,14 @@ public final class ChildJvm implements AutoCloseable {
     private void end() {
         attendant.cancelQuestion();
         endWithinPatience();
-        Cell.End end = new Cell.End(-1, Optional.empty(), true);
+        SandboxedJvm.End end = new SandboxedJvm.End(-1, Optional.empty(), true);
         try {
-            end = cell.end();
+            end = jvm.end();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         gateway.close();
-        Optional<Limit> reached = allowance.reached().or(end::limit);
+        Optional<ResourceLimit> reached = allowance.reached().or(end::limit);
         reached.ifPresent(ground::noted);
         boolean taken = !end.seen() && reached.isEmpty();
         Ending ending = new Ending(

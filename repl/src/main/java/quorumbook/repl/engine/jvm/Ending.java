@@ -2,7 +2,7 @@ package quorumbook.repl.engine.jvm;
 
 import java.util.Optional;
 import quorumbook.agent.Agent;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -16,7 +16,7 @@ import quorumbook.labs.text.Texts;
  * @param taken whether it was taken away, by no doing of its own
  */
 public record Ending(
-        int status, boolean started, boolean orderly, String lastWords, Optional<Limit> limit, boolean taken) {
+        int status, boolean started, boolean orderly, String lastWords, Optional<ResourceLimit> limit, boolean taken) {
     private static final int KILLED = 128 + 9;
     private static final int ABORTED = 128 + 6;
 

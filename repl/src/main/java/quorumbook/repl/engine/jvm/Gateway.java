@@ -12,7 +12,7 @@ import quorumbook.agent.Channel;
 import quorumbook.agent.FrameOutput;
 import quorumbook.agent.Passage;
 import quorumbook.agent.Passage.Kind;
-import quorumbook.agent.Strand;
+import quorumbook.agent.TunnelStream;
 
 /** The way out of a JVM that has no network: to the addresses that it was given, and to nothing else. */
 final class Gateway {
@@ -23,18 +23,18 @@ final class Gateway {
     private static final int COST_OF_A_CALL = 8 * 1024;
 
     private final FrameOutput frames;
-    private final int mostStrands;
+    private final int mostTunnels;
     private final IntConsumer longAnswers;
-    private final Map<Integer, Strand> strands = new ConcurrentHashMap<>();
+    private final Map<Integer, TunnelStream> tunnels = new ConcurrentHashMap<>();
     private final Map<Integer, KeptRequests> kept = new ConcurrentHashMap<>();
     private volatile Set<String> doors = Set.of();
     private volatile Set<String> ensemble = Set.of();
     private volatile boolean closed;
 
     /** @param longAnswers is told how many bytes come back from servers in long answers */
-    Gateway(FrameOutput frames, int mostStrands, IntConsumer longAnswers) {
+    Gateway(FrameOutput frames, int mostTunnels, IntConsumer longAnswers) {
         this.frames = frames;
-        this.mostStrands = mostStrands;
+        this.mostTunnels = mostTunnels;
         this.longAnswers = longAnswers;
     }
 
@@ -52,34 +52,34 @@ final class Gateway {
     long heard(byte[] payload) throws IOException {
         Passage passage = Passage.read(payload);
         if (passage.kind() == Kind.CALL) {
-            call(passage.strand(), new String(passage.content(), StandardCharsets.UTF_8));
+            call(passage.tunnel(), new String(passage.content(), StandardCharsets.UTF_8));
             return COST_OF_A_CALL;
         }
         return COST_OF_A_PASSAGE + passed(passage);
     }
 
     private long passed(Passage passage) throws IOException {
-        Strand strand = strands.get(passage.strand());
-        if (strand != null) {
-            strand.heard(passage);
+        TunnelStream tunnel = tunnels.get(passage.tunnel());
+        if (tunnel != null) {
+            tunnel.heard(passage);
         }
         if (passage.kind() != Kind.DATA) {
             return 0;
         }
-        KeptRequests requests = kept.get(passage.strand());
+        KeptRequests requests = kept.get(passage.tunnel());
         return requests == null ? passage.content().length : requests.cost(passage.content());
     }
 
     /** One too many is refused, as by a server that has no room. */
     private void call(int number, String address) {
-        if (!doors.contains(address) || closed || strands.size() >= mostStrands) {
+        if (!doors.contains(address) || closed || tunnels.size() >= mostTunnels) {
             // Whoever does not take that answer is not heard meanwhile.
-            new Strand(number, frames, () -> {}).reset();
+            new TunnelStream(number, frames, () -> {}).reset();
             return;
         }
-        Strand strand = new Strand(number, frames, () -> strands.remove(number));
-        if (strands.putIfAbsent(number, strand) == null) {
-            Thread thread = new Thread(() -> connect(strand, address), "child-jvm-call");
+        TunnelStream tunnel = new TunnelStream(number, frames, () -> tunnels.remove(number));
+        if (tunnels.putIfAbsent(number, tunnel) == null) {
+            Thread thread = new Thread(() -> connect(tunnel, address), "child-jvm-call");
             kept.remove(number);
             if (ensemble.contains(address)) {
                 kept.put(number, new KeptRequests());
@@ -89,7 +89,7 @@ final class Gateway {
         }
     }
 
-    private void connect(Strand strand, String address) {
+    private void connect(TunnelStream tunnel, String address) {
         int colon = address.lastIndexOf(':');
         Socket socket = new Socket();
         try {
@@ -97,26 +97,26 @@ final class Gateway {
             socket.connect(
                     new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
                     CONNECT_MILLIS);
-            begin(strand, socket, ensemble.contains(address));
+            begin(tunnel, socket, ensemble.contains(address));
         } catch (IOException e) {
-            strand.reset();
+            tunnel.reset();
         }
     }
 
-    private void begin(Strand strand, Socket socket, boolean toZooKeeper) throws IOException {
+    private void begin(TunnelStream tunnel, Socket socket, boolean toZooKeeper) throws IOException {
         if (toZooKeeper) {
             Questions questions = new Questions(new ReconfigFilter(socket.getOutputStream()));
             Answers answers = new Answers(socket.getInputStream(), questions::answered, longAnswers);
-            strand.begin(socket, answers, questions);
+            tunnel.begin(socket, answers, questions);
         } else {
             // A broker takes one request at a time.
-            strand.begin(socket, new Answers(socket.getInputStream(), () -> {}, longAnswers), socket.getOutputStream());
+            tunnel.begin(socket, new Answers(socket.getInputStream(), () -> {}, longAnswers), socket.getOutputStream());
         }
     }
 
     /** Ends every connection, as a kernel does for a process that is gone. */
     void close() {
         closed = true;
-        strands.values().forEach(Strand::drop);
+        tunnels.values().forEach(TunnelStream::drop);
     }
 }

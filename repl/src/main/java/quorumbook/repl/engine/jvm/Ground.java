@@ -1,15 +1,15 @@
 package quorumbook.repl.engine.jvm;
 
 import java.io.IOException;
-import quorumbook.labs.cell.Cell;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
 
-/** Where JVMs of ours are started: as processes of this user, or in cells where a stranger's code does no harm. */
+/** Where JVMs of ours are started: as processes of this user, or in sandboxes where a stranger's code does no harm. */
 public interface Ground {
     /** As processes, whose code is trusted as the user is. */
     Ground PROCESSES = new ProcessGround();
 
-    Cell start(Launch launch) throws IOException;
+    SandboxedJvm start(Launch launch) throws IOException;
 
     /** What is still taken from a JVM there. */
     Bounds bounds();
@@ -18,7 +18,7 @@ public interface Ground {
     boolean lets(long traffic);
 
     /** Is told what a JVM there was ended for. */
-    void noted(Limit limit);
+    void noted(ResourceLimit limit);
 
     /** Is told that a JVM did not start there or was taken away, which is nobody's fault who would run in it. */
     void failed(String words);

@@ -12,13 +12,13 @@ import quorumbook.agent.FrameOutput;
 import quorumbook.agent.InstanceResult;
 import quorumbook.agent.LogBatch;
 import quorumbook.agent.Notice;
-import quorumbook.labs.cell.Cell;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.labs.text.Texts;
 
 /** Hears what a JVM says, frame by frame, and hands each to whom it concerns; keeps its last words. */
 final class Hearing {
-    private final Cell cell;
+    private final SandboxedJvm jvm;
     private final Listener listener;
     private final Exchange exchange;
     private final Gateway gateway;
@@ -32,14 +32,14 @@ final class Hearing {
 
     /** @param onLeaving is run once, when the JVM begins to end by itself; must not wait */
     Hearing(
-            Cell cell,
+            SandboxedJvm jvm,
             Listener listener,
             Exchange exchange,
             Gateway gateway,
             Attendant attendant,
             Allowance allowance,
             Runnable onLeaving) {
-        this.cell = cell;
+        this.jvm = jvm;
         this.listener = listener;
         this.exchange = exchange;
         this.gateway = gateway;
@@ -60,7 +60,7 @@ final class Hearing {
 
     /** Hears frames until there are no more. */
     void frames() {
-        FrameInput in = new FrameInput(cell.output(), allowance.bounds().longestFrame());
+        FrameInput in = new FrameInput(jvm.output(), allowance.bounds().longestFrame());
         try {
             in.awaitGreeting(FrameOutput.greeting());
             exchange.greet();
@@ -71,7 +71,7 @@ final class Hearing {
             lastWords.add(String.valueOf(e.getMessage()));
             if (!allowance.bounds().hasNetwork() && exchange.hasGreeted()) {
                 // Our agent writes whole frames of a moderate length: this is somebody else's doing.
-                allowance.exceeded(Limit.OUTPUT);
+                allowance.exceeded(ResourceLimit.OUTPUT);
             }
         }
     }
@@ -92,8 +92,8 @@ final class Hearing {
             case OUT -> listener.out(out.decode(frame.payload()));
             case ERR -> listener.err(err.decode(frame.payload()));
             case EVENT -> notice(new String(frame.payload(), StandardCharsets.UTF_8));
-            case REPORT -> allowance.mayGoOn(attendant.report(frame.payload()), Limit.OUTPUT);
-            case ASK -> allowance.mayGoOn(attendant.question(), Limit.OUTPUT);
+            case REPORT -> allowance.mayGoOn(attendant.report(frame.payload()), ResourceLimit.OUTPUT);
+            case ASK -> allowance.mayGoOn(attendant.question(), ResourceLimit.OUTPUT);
             case RESULT -> listener.result(InstanceResult.read(frame.payload()));
             case LOG -> listener.log(LogBatch.read(frame.payload()));
             case LEAVING -> leave();
@@ -131,7 +131,7 @@ final class Hearing {
 
     /** Hears what the JVM itself writes until there is no more. */
     void standardError() {
-        try (InputStream stderr = cell.errors()) {
+        try (InputStream stderr = jvm.errors()) {
             byte[] chunk = new byte[4096];
             for (int read = stderr.read(chunk); read >= 0; read = stderr.read(chunk)) {
                 allowance.complained(read);

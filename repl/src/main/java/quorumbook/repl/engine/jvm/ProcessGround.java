@@ -2,8 +2,8 @@ package quorumbook.repl.engine.jvm;
 
 import java.io.IOException;
 import java.util.Optional;
-import quorumbook.labs.cell.Cell;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.labs.text.Texts;
 
 /** Starts JVMs as processes, whose code is trusted as the user is, and remembers if one did not start. */
@@ -11,9 +11,9 @@ public final class ProcessGround implements Ground {
     private volatile Optional<String> trouble = Optional.empty();
 
     @Override
-    public Cell start(Launch launch) throws IOException {
+    public SandboxedJvm start(Launch launch) throws IOException {
         try {
-            return ProcessCell.start(launch.command());
+            return ProcessJvm.start(launch.command());
         } catch (IOException e) {
             failed(Texts.of("did not start: {0}", e.getMessage()));
             throw e;
@@ -31,7 +31,7 @@ public final class ProcessGround implements Ground {
     }
 
     @Override
-    public void noted(Limit limit) {
+    public void noted(ResourceLimit limit) {
         // Nobody is judged by it.
     }
 

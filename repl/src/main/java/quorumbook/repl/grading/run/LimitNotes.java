@@ -2,7 +2,7 @@ package quorumbook.repl.grading.run;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import quorumbook.labs.cell.Limit;
+import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
 
 /** The notes in a result that say which limit a submission has reached. */
@@ -42,7 +42,7 @@ public final class LimitNotes {
         long seconds = TimeLimit.of(submission).toSeconds();
         return Stream.of(
                         Stream.of(Texts.of(NESTED_TOO_DEEP), output(limits), totalTime(limits)),
-                        Stream.of(Limit.values()).map(Limit::note),
+                        Stream.of(ResourceLimit.values()).map(ResourceLimit::note),
                         IntStream.rangeClosed(1, TimedInputs.MAX_TIMEOUT_FACTOR)
                                 .boxed()
                                 .flatMap(times -> submission

@@ -81,7 +81,7 @@ class GatewayTest {
         for (Optional<Frame> next = frames.read(); next.isPresent(); next = frames.read()) {
             Passage passage = Passage.read(next.get().payload());
             if (passage.kind() == Kind.RESET) {
-                broken.add(passage.strand());
+                broken.add(passage.tunnel());
             }
         }
         return broken;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import quorumbook.labs.cell.Cells;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.repl.Required;
 
 /** The program as somebody starts it to grade, in a process of its own, with a state folder of its own. */
@@ -55,7 +55,7 @@ public final class GradeProcess {
     /** Skips the test where there is no sandbox, unless containers are required. */
     public static void assumeSandbox() {
         try {
-            Cells.need();
+            SandboxProvider.need();
         } catch (ClusterException e) {
             if (Required.is("containers")) {
                 fail("containers are required", e);

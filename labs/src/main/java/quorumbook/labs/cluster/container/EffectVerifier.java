@@ -1,0 +1,133 @@
+package quorumbook.labs.cluster.container;
+
+import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.text.Texts;
+
+/** Verifies that an operation on a container took effect, because Docker's reply alone does not prove it. */
+record EffectVerifier(Networks networks, Clock clock) {
+    private static final Duration EFFECT = Duration.ofSeconds(10);
+    private static final int CONNECT_MILLIS = 1_000;
+    private static final int KILLED = 137;
+
+    List<String> running(ContainerNode node, String verb) {
+        ContainerState state = see(
+                node, verb, seen -> Boolean.TRUE.equals(seen.getRunning()) && !Boolean.TRUE.equals(seen.getPaused()));
+        return List.of(Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong()));
+    }
+
+    /** A server with a bad configuration may have exited again before the first look. */
+    List<String> started(ContainerNode node) {
+        ContainerState state = see(
+                node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
+        return List.of(
+                Boolean.TRUE.equals(state.getRunning())
+                        ? Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong())
+                        : Texts.of(
+                                "container {0} ran, and has exited with code {1}",
+                                node.name(), state.getExitCodeLong()));
+    }
+
+    List<String> ended(ContainerNode node, String verb) {
+        ContainerState state = see(node, verb, seen -> !Boolean.TRUE.equals(seen.getRunning()));
+        long code = Optional.ofNullable(state.getExitCodeLong()).orElse(-1L);
+        String how = "stopped".equals(verb) && code == KILLED ? ", killed because it did not end when asked" : "";
+        List<String> evidence = new ArrayList<>();
+        evidence.add(Texts.of("container {0} has exited with code {1}{2}", node.name(), code, how));
+        if (!answers(node)) {
+            evidence.add(Texts.of("{0} refuses", address(node)));
+        }
+        return evidence;
+    }
+
+    List<String> paused(ContainerNode node) {
+        see(node, "paused", seen -> Boolean.TRUE.equals(seen.getPaused()));
+        return List.of(Texts.of("container {0} is frozen", node.name()));
+    }
+
+    List<String> wiped(ContainerNode node, List<String> left) {
+        String what = left.isEmpty() ? "is empty" : Texts.of("holds {0} and nothing else", String.join(", ", left));
+        return List.of(Texts.of("the data folder of {0} {1}", node.id(), what));
+    }
+
+    List<String> isolated(ContainerNode node) {
+        await(node, "isolated", () -> address(node, networks).isEmpty());
+        List<String> evidence = new ArrayList<>();
+        evidence.add(Texts.of("{0} has no address any more on the network of its peers", node.id()));
+        if (answers(node)) {
+            evidence.add(Texts.of("{0} still accepts clients", address(node)));
+        }
+        return evidence;
+    }
+
+    /** What was healed, and the node's address if it runs. */
+    List<String> rejoined(ContainerNode node, List<String> healed) {
+        List<String> evidence = new ArrayList<>(healed);
+        if (node.isRunning()) {
+            await(node, "rejoined", () -> address(node, networks).isPresent());
+            address(node, networks)
+                    .ifPresent(address -> evidence.add(Texts.of("{0} has the address {1}", node.id(), address)));
+        }
+        return evidence;
+    }
+
+    private static Optional<String> address(ContainerNode node, Networks networks) {
+        return networks.addressAmongPeers(node.id(), node.container());
+    }
+
+    private static ContainerState see(ContainerNode node, String verb, Predicate<ContainerState> effect) {
+        try {
+            Eventually.Sight<ContainerState> sight = Eventually.look(EFFECT, node::state, effect);
+            if (sight.satisfied()) {
+                return sight.value();
+            }
+            String last = sight.last().map(ContainerState::getStatus).orElse("unknown");
+            throw new Trouble(Texts.of(
+                    "{0} was not {1} within {2} s: the engine says that its container is {3}",
+                    node.id(), verb, EFFECT.toSeconds(), last));
+        } catch (InterruptedException e) {
+            throw interrupted(node, verb, e);
+        }
+    }
+
+    private static void await(ContainerNode node, String verb, Callable<Boolean> effect) {
+        try {
+            if (!Eventually.holds(EFFECT, effect)) {
+                throw new Trouble(Texts.of("{0} was not {1} within {2} s", node.id(), verb, EFFECT.toSeconds()));
+            }
+        } catch (InterruptedException e) {
+            throw interrupted(node, verb, e);
+        }
+    }
+
+    private static ClusterException interrupted(ContainerNode node, String verb, InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new ClusterException(Texts.of("interrupted before {0} was seen {1}", node.id(), verb), e);
+    }
+
+    private static boolean answers(ContainerNode node) {
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress("127.0.0.1", node.containerSpec().port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String address(ContainerNode node) {
+        return "127.0.0.1:" + node.containerSpec().port();
+    }
+}

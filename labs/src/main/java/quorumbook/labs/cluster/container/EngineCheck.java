@@ -1,0 +1,160 @@
+package quorumbook.labs.cluster.container;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.cluster.Availability;
+import quorumbook.labs.cluster.Availability.Available;
+import quorumbook.labs.cluster.Availability.Unavailable;
+import quorumbook.labs.cluster.Finding;
+import quorumbook.labs.cluster.Finding.Level;
+import quorumbook.labs.text.Texts;
+
+/** Checks whether labs can run in containers on this machine, without loading a Docker client where possible. */
+public record EngineCheck(EngineAddress address, Images images) {
+    private static final Duration ENGINE_ANSWERS = Duration.ofSeconds(2);
+    private static final String OTHERWISE = "or use --runtime processes";
+    private static final String PULL = "To pull now: quorumbook doctor --pull";
+    private static final Pattern VERSION = Pattern.compile("\"Version\":\"([^\"]+)\"");
+    private static final Pattern MEMORY = Pattern.compile("\"MemTotal\":([0-9]+)");
+    private static final long GIGABYTE = 1L << 30;
+
+    /** What answers at the address: its version, or why nothing does. */
+    private record Answer(boolean isThere, String words) {}
+
+    public boolean engineAnswers() {
+        return engine().isThere();
+    }
+
+    Availability availability() {
+        if (!address.isHere()) {
+            return new Unavailable(elsewhere(), Texts.of("Unset DOCKER_HOST, {0}.", OTHERWISE));
+        }
+        Answer engine = engine();
+        if (!engine.isThere()) {
+            return new Unavailable(
+                    Texts.of("no Docker engine answers at {0} ({1})", address.uri(), engine.words()),
+                    Texts.of("Install or start Docker, {0}.", OTHERWISE));
+        }
+        return new Available(Texts.of(
+                missingImages().isEmpty()
+                        ? "{0} answers and the images are here"
+                        : "{0} answers and images are pulled when needed",
+                engine.words()));
+    }
+
+    Availability availabilityOffline() {
+        Availability online = availability();
+        List<String> missing = online instanceof Available ? missingImages() : List.of();
+        return missing.isEmpty()
+                ? online
+                : new Unavailable(Texts.of("these images are not here: {0}", String.join(", ", missing)), PULL);
+    }
+
+    List<Finding> findings() {
+        if (!address.isHere()) {
+            return List.of(new Finding(
+                    Level.BAD, "Docker engine", elsewhere(), Texts.of("Unset DOCKER_HOST, {0}.", OTHERWISE)));
+        }
+        Answer engine = engine();
+        if (!engine.isThere()) {
+            return List.of(new Finding(
+                    Level.BAD,
+                    "Docker engine",
+                    Texts.of("none answers at {0} ({1})", address.uri(), engine.words()),
+                    Texts.of("Install or start Docker, {0}.", OTHERWISE)));
+        }
+        List<Finding> findings = new ArrayList<>();
+        findings.add(
+                new Finding(Level.GOOD, "Docker engine", Texts.of("{0} at {1}", engine.words(), address.uri()), ""));
+        unsupportedEngine()
+                .ifPresent(why -> findings.add(new Finding(
+                        Level.NOTE,
+                        "Docker engine",
+                        why,
+                        "Servers run as processes unless you give --runtime containers.")));
+        memory().ifPresent(findings::add);
+        List<String> missing = missingImages();
+        for (String image : images.all()) {
+            findings.add(
+                    missing.contains(image)
+                            ? new Finding(
+                                    Level.NOTE, Texts.of("image {0}", image), "will be pulled when first needed", PULL)
+                            : new Finding(Level.GOOD, Texts.of("image {0}", image), "is here", ""));
+        }
+        return findings;
+    }
+
+    private String elsewhere() {
+        return Texts.of(
+                "the Docker engine is on another machine ({0}), whose loopback ports we cannot reach", address.uri());
+    }
+
+    private Answer engine() {
+        try {
+            String version =
+                    new EngineProbe(address).get("/version", ENGINE_ANSWERS).body();
+            Matcher matcher = VERSION.matcher(version);
+            // The platform's own version may come first; the engine's follows it.
+            return new Answer(
+                    true, Texts.of("Docker engine {0}", matcher.find() ? matcher.group(1) : "of unknown version"));
+        } catch (IOException e) {
+            return new Answer(false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Why labs would fail on this engine, or their faults would not work. */
+    Optional<String> unsupportedEngine() {
+        if (!address.isHere()) {
+            return Optional.empty();
+        }
+        String version = reply("/version");
+        if (version.contains("\"Podman Engine\"")) {
+            // It ignores the network option that keeps an isolated server from its peers.
+            return Optional.of("the engine is Podman, which cannot isolate a server");
+        }
+        String info = version.isEmpty() ? "" : reply("/info");
+        if (info.contains("\"name=rootless\"")) {
+            // That option needs the kernel module br_netfilter, which a rootless engine cannot load.
+            return Optional.of("rootless Docker cannot create the labs' networks");
+        }
+        return info.contains("\"OSType\":\"windows\"")
+                ? Optional.of("Docker is switched to Windows containers")
+                : Optional.empty();
+    }
+
+    /** Empty text if the engine does not answer. */
+    private String reply(String path) {
+        try {
+            return new EngineProbe(address).get(path, ENGINE_ANSWERS).body();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private Optional<Finding> memory() {
+        return MEMORY.matcher(reply("/info"))
+                .results()
+                .findFirst()
+                .map(total -> memory(Long.parseLong(total.group(1))));
+    }
+
+    private static Finding memory(long bytes) {
+        String found = String.format(Locale.ROOT, "%.1f GB for containers", (double) bytes / GIGABYTE);
+        return bytes >= 2 * GIGABYTE
+                ? new Finding(Level.GOOD, "engine's memory", found, "")
+                : new Finding(
+                        Level.NOTE, "engine's memory", found, "Give the engine 2 GB; six servers take half of that.");
+    }
+
+    /** No registry is asked: with mirrors and credentials, only a pull shows whether an image can be pulled. */
+    private List<String> missingImages() {
+        EngineProbe probe = new EngineProbe(address);
+        return images.all().stream().filter(image -> !probe.hasImage(image)).toList();
+    }
+}

@@ -1,0 +1,136 @@
+package quorumbook.labs.cluster.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.ClientPorts;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.cluster.Run;
+import quorumbook.labs.cluster.config.ConfigWriter;
+import quorumbook.labs.cluster.config.KRaftIdentity;
+import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.cluster.config.StandaloneFiles;
+import quorumbook.labs.text.Texts;
+
+/** The server jars, class-data archives and formatted data folders that all clusters of one state folder share. */
+final class ProcessEnvironment {
+    /** In a run's folder, what is ours. */
+    static final String FOLDER = "processes";
+
+    private final GuardedClassPath classPath;
+    private final Archives archives;
+    private final Checkpoints checkpoints;
+
+    private ProcessEnvironment(GuardedClassPath classPath, Archives archives, Checkpoints checkpoints) {
+        this.classPath = classPath;
+        this.archives = archives;
+        this.checkpoints = checkpoints;
+    }
+
+    static ProcessEnvironment at(Path state) {
+        try {
+            GuardedClassPath classPath = GuardedClassPath.of(state, ServerJars.ofThisInstallation());
+            return new ProcessEnvironment(classPath, new Archives(state, classPath), new Checkpoints(state, classPath));
+        } catch (IOException e) {
+            throw unwritable(state, e);
+        }
+    }
+
+    Archives archives() {
+        return archives;
+    }
+
+    GuardedClassPath classPath() {
+        return classPath;
+    }
+
+    TunedCommands commands(Run run) {
+        return TunedCommands.usual(run.id(), classPath, archives);
+    }
+
+    /** The ground of a new cluster; if it cannot be laid, nothing of it is left. */
+    ProcessResources prepare(ClusterSpec spec, Run run, Commands commands, ClientPorts clientPorts) {
+        try {
+            Path folder = newFolder(run);
+            KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formats()
+                    ? KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")))
+                    : KRaftIdentity.none();
+            PidFiles pids = new PidFiles(folder, run.id());
+            ProcessResources resources = ProcessResources.prepare(
+                    spec, folder, new ConfigWriter(spec, identity), commands, pids, clientPorts);
+            return laid(resources);
+        } catch (IOException e) {
+            throw unwritable(run.folder(), e);
+        }
+    }
+
+    /** Writes the files of a broker that belongs to no lab. */
+    BrokerProcess prepareBroker(Run run, Map<String, String> settings) {
+        try {
+            Path folder = newFolder(run);
+            KRaftIdentity identity = KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")));
+            NodeFiles files = StandaloneFiles.of(identity, settings);
+            return BrokerProcess.prepare(
+                    folder, files, commands(run).start(StandaloneFiles.NODE, files), new PidFiles(folder, run.id()));
+        } catch (IOException e) {
+            throw unwritable(run.folder(), e);
+        }
+    }
+
+    /** Only its owner can read it. */
+    private static Path newFolder(Run run) throws IOException {
+        return Files.createTempDirectory(Files.createDirectories(run.folder().resolve(FOLDER)), "cluster-");
+    }
+
+    private static ProcessResources laid(ProcessResources resources) throws IOException {
+        try {
+            resources.lay();
+            return resources;
+        } catch (IOException e) {
+            resources.clear();
+            throw e;
+        }
+    }
+
+    /** Ends what a dead run has left running, and takes away what it has left lying; says what that was. */
+    static List<String> sweep(Run run, String dead) throws IOException {
+        Path ours = run.folder(dead).resolve(FOLDER);
+        List<String> removed = new ArrayList<>();
+        for (Path cluster : clusters(ours)) {
+            for (long pid : new PidFiles(cluster, dead).killSurvivors()) {
+                removed.add(Texts.of("Ended server process {0}, which a workbook that died had left.", pid));
+            }
+            Folders.delete(cluster);
+            removed.add(Texts.of("Removed the server data of a workbook that died (run {0}).", dead));
+        }
+        Folders.delete(ours);
+        if (Folders.deleteIfEmpty(run.folder(dead))) {
+            run.forget(dead);
+        }
+        return removed;
+    }
+
+    private static List<Path> clusters(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> clusters = Files.list(folder)) {
+            return clusters.toList();
+        }
+    }
+
+    private static ClusterException unwritable(Path folder, IOException e) {
+        return new ClusterException(
+                Texts.of(
+                        "Cannot write to {0} ({1}). Free some space there or set QUORUMBOOK_STATE to a folder that"
+                                + " you can write to.",
+                        folder, e.getMessage()),
+                e);
+    }
+}

@@ -1,0 +1,109 @@
+package quorumbook.labs.reset;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.Bench;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.reset.Reset.NotEmptyException;
+import quorumbook.labs.workload.TreeWalk;
+
+/**
+ * Prepares Kafka in ZooKeeper mode for another attempt, if the last one only stopped brokers and changed controllers.
+ * Unlike a {@link Reset} it starts brokers and takes seconds, so it runs in the background. Any other change makes the
+ * cluster not reusable.
+ */
+public final class BrokerRecovery {
+    private static final Duration STARTING = Duration.ofSeconds(60);
+    private static final Duration DELETING = Duration.ofSeconds(10);
+
+    private final Bench bench;
+    private final Cluster cluster;
+    private final KafkaZnodes before;
+
+    private BrokerRecovery(Bench bench, KafkaZnodes before) {
+        this.bench = bench;
+        this.cluster = bench.cluster();
+        this.before = before;
+    }
+
+    /** Remembers how an attempt begins: call it before the learner's first line. Empty for any other shape. */
+    public static Optional<BrokerRecovery> from(Bench bench) throws KeeperException, InterruptedException {
+        return bench.cluster().spec() instanceof KafkaOnZooKeeper
+                ? Optional.of(new BrokerRecovery(bench, tree(bench)))
+                : Optional.empty();
+    }
+
+    /** Once the attempt is over and the learner's clients are closed; closes ours too. Epochs go on from where they are. */
+    public ResetResult mend() throws InterruptedException {
+        // The attempt's watches end with its clients, and its history with them.
+        bench.close();
+        try (Bench own = new Bench(cluster, bench.given(), bench.clock())) {
+            Optional<String> scar = ReuseBlockers.beyondEndedBrokers(bench);
+            if (scar.isEmpty()) {
+                scar = tree(own).blockerSince(before, runningBrokers());
+            }
+            return scar.isPresent()
+                    ? new ResetResult.NotReusable(scar.get())
+                    : new ResetResult.Clean(startAndEmpty(own));
+        } catch (NotEmptyException | ClusterException | KeeperException e) {
+            return new ResetResult.NotReusable(String.valueOf(e.getMessage()));
+        } catch (ExecutionException e) {
+            return new ResetResult.NotReusable("the brokers could not be emptied: " + e.getCause());
+        }
+    }
+
+    /** A controller forgets a topic only when each broker that has a replica has obeyed it (TopicDeletionManager). */
+    private List<String> startAndEmpty(Bench own) throws ExecutionException, InterruptedException, NotEmptyException {
+        brokers(Condition.STOPPED).forEach(broker -> cluster.start(broker.id()));
+        Readiness.confirm(cluster, STARTING);
+        Set<Integer> brokers = runningBrokers();
+        Levels levels = Levels.of(own.admin(), brokers);
+        // Not those that a broker lists: one that has just started knows of none.
+        KafkaCleaner.dropTopics(own.admin(), before.topics());
+        if (!Eventually.holds(DELETING, () -> hasNoTopic(own.zooKeeper()))) {
+            throw new NotEmptyException("a topic was still in the tree after " + DELETING.toSeconds() + " s");
+        }
+        KafkaCleaner.proveNoReplicas(own.admin(), brokers);
+        levels.proveUntouched();
+        return List.of(
+                "the tree told of nothing but elections and brokers that ended",
+                "all " + brokers.size() + " brokers are registered, and hold no replica");
+    }
+
+    private static boolean hasNoTopic(ZooKeeper client) throws KeeperException, InterruptedException {
+        for (String parent : KafkaZnodes.OF_TOPICS) {
+            if (!client.getChildren(parent, false).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Set<Integer> runningBrokers() {
+        return brokers(Condition.RUNNING).stream().map(NodeSpec::serverId).collect(Collectors.toSet());
+    }
+
+    private List<NodeSpec> brokers(Condition condition) {
+        return cluster.spec().nodes().stream()
+                .filter(node -> node.id().kind() == NodeId.Kind.KAFKA && cluster.condition(node.id()) == condition)
+                .toList();
+    }
+
+    private static KafkaZnodes tree(Bench bench) throws KeeperException, InterruptedException {
+        return KafkaZnodes.of(
+                TreeWalk.see(bench.zooKeeper(), "/", bench.clock()).znodes());
+    }
+}

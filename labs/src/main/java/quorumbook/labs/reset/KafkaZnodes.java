@@ -1,0 +1,120 @@
+package quorumbook.labs.reset;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import quorumbook.labs.history.Znode;
+
+/**
+ * A snapshot of the znodes of Kafka 3.9, by path (kafka.zk.ZkData). Topics, groups, settings, quotas and features are all
+ * stored there, so comparing two snapshots shows whether anything but brokers and controllers has changed.
+ */
+record KafkaZnodes(SortedMap<String, Znode> znodes) {
+    /** Where a topic has its znodes, until it is deleted altogether. */
+    static final List<String> OF_TOPICS = List.of("/brokers/topics", "/config/topics", "/admin/delete_topics");
+
+    private static final String CONTROLLER = "/controller";
+    private static final String EPOCH = "/controller_epoch";
+    private static final String BROKERS = "/brokers/ids";
+
+    /** They go with the session of a broker. */
+    private static final Pattern OF_A_SESSION = Pattern.compile("/controller|/brokers/ids/\\d+");
+    /** Their children come and go with those. */
+    private static final Set<String> PARENTS = Set.of("/", BROKERS);
+    /** A controller writes to them in the course of its work. */
+    private static final Pattern REWRITTEN =
+            Pattern.compile("/controller_epoch|/latest_producer_id_block|/brokers/topics/[^/]+/partitions/\\d+/state");
+
+    private static final Pattern TOPIC = Pattern.compile("/brokers/topics/([^/]+)");
+
+    static KafkaZnodes of(List<Znode> seen) {
+        SortedMap<String, Znode> znodes = new TreeMap<>();
+        seen.forEach(znode -> znodes.put(znode.path(), znode));
+        return new KafkaZnodes(znodes);
+    }
+
+    /**
+     * The first thing here that no election and no end of a broker explains: a clause without full stop.
+     *
+     * @param running the ids of the brokers that run now
+     */
+    Optional<String> blockerSince(KafkaZnodes before, Set<Integer> running) {
+        Set<String> paths = new TreeSet<>(znodes.keySet());
+        paths.addAll(before.znodes.keySet());
+        return paths.stream()
+                .filter(path -> !OF_A_SESSION.matcher(path).matches())
+                .filter(path -> !before.kept(path).equals(kept(path)))
+                .findFirst()
+                .map(path -> path + " was changed")
+                .or(() -> amongBrokers(running))
+                .or(this::ofTheController);
+    }
+
+    Set<String> topics() {
+        return znodes.keySet().stream()
+                .map(TOPIC::matcher)
+                .filter(Matcher::matches)
+                .map(topic -> topic.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    /** What has to stay of a znode; nothing if there is none. */
+    private List<Number> kept(String path) {
+        Znode znode = znodes.get(path);
+        if (znode == null) {
+            return List.of();
+        }
+        return List.of(
+                znode.czxid(),
+                znode.aclVersion(),
+                REWRITTEN.matcher(path).matches() ? 0 : znode.mzxid(),
+                PARENTS.contains(path) ? 0 : znode.pzxid());
+    }
+
+    private Optional<String> amongBrokers(Set<Integer> running) {
+        Set<String> due = new TreeSet<>();
+        running.forEach(broker -> due.add(BROKERS + "/" + broker));
+        if (!registrations().keySet().equals(due)) {
+            return Optional.of("those who are registered are not the brokers that run");
+        }
+        return registrations().values().stream()
+                .filter(registration -> !isAsItWasCreated(registration))
+                .findFirst()
+                .map(registration -> registration.path() + " is not as its broker wrote it");
+    }
+
+    /** A controller creates its znode and raises the epoch by one in one transaction (KafkaZkClient). */
+    private Optional<String> ofTheController() {
+        Znode controller = znodes.get(CONTROLLER);
+        Znode epoch = znodes.get(EPOCH);
+        if (controller == null || epoch == null) {
+            return Optional.of("there is no controller");
+        }
+        Set<Long> sessions = new HashSet<>();
+        registrations().values().forEach(registration -> sessions.add(registration.ephemeralOwner()));
+        if (!isAsItWasCreated(controller) || !sessions.contains(controller.ephemeralOwner())) {
+            return Optional.of(CONTROLLER + " is not as a broker wrote it");
+        }
+        boolean countsElections =
+                epoch.mzxid() == controller.czxid() && epoch.data().equals(Integer.toString(epoch.dataVersion()));
+        return countsElections ? Optional.empty() : Optional.of(EPOCH + " was set");
+    }
+
+    private Map<String, Znode> registrations() {
+        Map<String, Znode> registrations = new TreeMap<>(znodes);
+        registrations.keySet().removeIf(path -> !path.startsWith(BROKERS + "/"));
+        return registrations;
+    }
+
+    private static boolean isAsItWasCreated(Znode ephemeral) {
+        return ephemeral.ephemeralOwner() != 0 && ephemeral.mzxid() == ephemeral.czxid() && ephemeral.aclVersion() == 0;
+    }
+}

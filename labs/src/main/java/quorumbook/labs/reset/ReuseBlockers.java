@@ -1,0 +1,113 @@
+package quorumbook.labs.reset;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.labs.Bench;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.cluster.LinkVerb;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Verb;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+
+/** Finds the changes of an attempt that a reset cannot undo, and that therefore forbid reusing the cluster. */
+final class ReuseBlockers {
+    /**
+     * Servers get over these once they run again, with the data that they had: what is left of the attempt is in those data,
+     * and can be removed. Of anything else that was done to them nobody has shown it.
+     */
+    private static final Set<Verb> GOT_OVER =
+            Set.of(Verb.KILLED, Verb.STOPPED, Verb.PAUSED, Verb.STARTED, Verb.RESTARTED, Verb.RESUMED);
+
+    private static final Set<Verb> ENDS_AND_STARTS = Set.of(Verb.KILLED, Verb.STOPPED, Verb.STARTED, Verb.RESTARTED);
+
+    private ReuseBlockers() {}
+
+    /** The first that is known, if any: a clause without full stop. */
+    static Optional<String> first(Bench bench) {
+        return inborn(bench.cluster().spec())
+                .or(() -> changedFiles(bench))
+                .or(() -> unproved(bench.history()))
+                .or(() -> lasting(bench.history(), ReuseBlockers::isTemporary))
+                .or(() -> down(bench, node -> false));
+    }
+
+    /**
+     * The first that stays when brokers are started again. Whatever else was done may have brought a broker's session to the
+     * brink, and it would end in the next attempt.
+     */
+    static Optional<String> beyondEndedBrokers(Bench bench) {
+        return unproved(bench.history())
+                .or(() -> changedFiles(bench))
+                .or(() -> lasting(
+                        bench.history(), proof -> isBroker(proof.node()) && ENDS_AND_STARTS.contains(Verb.of(proof))))
+                .or(() -> down(bench, node -> isBroker(node) && bench.cluster().condition(node) == Condition.STOPPED));
+    }
+
+    private static Optional<String> changedFiles(Bench bench) {
+        return bench.allowsClusterReuse() ? Optional.empty() : Optional.of("a server's files were changed");
+    }
+
+    private static boolean isTemporary(Proof proof) {
+        return GOT_OVER.contains(Verb.of(proof))
+                || LinkVerb.of(proof).filter(LinkVerb::affectsOnlyClients).isPresent();
+    }
+
+    private static boolean isBroker(NodeId node) {
+        return node.kind() == NodeId.Kind.KAFKA;
+    }
+
+    /** Why no cluster of that shape can be cleaned, whatever was done to it. */
+    static Optional<String> inborn(ClusterSpec shape) {
+        if (shape.isReconfigurable()) {
+            return Optional.of("the members of the ensemble can change");
+        }
+        if (shape instanceof KafkaOnZooKeeper) {
+            return Optional.of("in ZooKeeper mode Kafka keeps its own znodes in the tree");
+        }
+        return shape.nodes().stream().allMatch(node -> shape.runsAtFirst(node.id()))
+                ? Optional.empty()
+                : Optional.of("the exercise begins with servers that were never started");
+    }
+
+    private static Optional<String> unproved(History history) {
+        return history.last(Event.Unproved.class).map(Event.Unproved::fault);
+    }
+
+    /** Whether anything was done to a server, even what it gets over. */
+    static boolean wasFaulted(History history) {
+        return proofs(history).findAny().isPresent();
+    }
+
+    private static Stream<Proof> proofs(History history) {
+        return Stream.of(
+                        history.all(Event.Done.class).stream().map(Event.Done::proof),
+                        history.all(Event.Inflicted.class).stream()
+                                .map(Event.Inflicted::proofs)
+                                .flatMap(List::stream),
+                        history.all(Event.Healed.class).stream()
+                                .map(Event.Healed::proofs)
+                                .flatMap(List::stream))
+                .flatMap(proofs -> proofs);
+    }
+
+    private static Optional<String> lasting(History history, Predicate<Proof> gotOver) {
+        return proofs(history).filter(gotOver.negate()).findFirst().map(proof -> proof.node() + " was " + proof.verb());
+    }
+
+    private static Optional<String> down(Bench bench, Predicate<NodeId> excused) {
+        return bench.cluster().spec().nodes().stream()
+                .map(NodeSpec::id)
+                .filter(node -> bench.cluster().condition(node) != Condition.RUNNING && !excused.test(node))
+                .map(NodeId::toString)
+                .findFirst()
+                .map(node -> node + " does not run as it should");
+    }
+}

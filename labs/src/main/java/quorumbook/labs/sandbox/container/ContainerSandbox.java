@@ -1,0 +1,140 @@
+package quorumbook.labs.sandbox.container;
+
+import com.github.dockerjava.api.model.HostConfig;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.cell.Shelf;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.cluster.Run;
+import quorumbook.labs.cluster.Software;
+import quorumbook.labs.cluster.container.Engine;
+import quorumbook.labs.cluster.container.EngineAddress;
+import quorumbook.labs.cluster.container.EngineCheck;
+import quorumbook.labs.cluster.container.ImageInfoCache;
+import quorumbook.labs.cluster.container.ImageStore;
+import quorumbook.labs.cluster.container.Images;
+import quorumbook.labs.cluster.container.Labels;
+import quorumbook.labs.cluster.container.OneShotContainer;
+import quorumbook.labs.cluster.container.Sweep;
+import quorumbook.labs.sandbox.SandboxProvider;
+import quorumbook.labs.sandbox.SandboxSpec;
+import quorumbook.labs.sandbox.SandboxedJvm;
+
+/** Provides sandboxes as containers on the local Docker engine, from an image that has {@code java} on its path. */
+public final class ContainerSandbox implements SandboxProvider {
+    private static final String SETTING = "QUORUMBOOK_IMAGE_SANDBOX";
+    private static final Pattern RELEASE = Pattern.compile("version \"([0-9]+)");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerSandbox.class);
+
+    private final Map<String, String> environment;
+    // Guarded by this.
+    private Optional<Ready> ready = Optional.empty();
+
+    /** What is there once the engine was spoken to. */
+    private record Ready(
+            Engine engine, Labels labels, ImageInfoCache cache, SandboxJars jars, ImageStore.Found image) {}
+
+    /** Configured by this program's environment and system properties. */
+    public ContainerSandbox() {
+        this(System.getenv());
+    }
+
+    ContainerSandbox(Map<String, String> environment) {
+        this.environment = Map.copyOf(environment);
+    }
+
+    @Override
+    public Optional<String> missing() {
+        EngineAddress address = EngineAddress.find(environment);
+        if (new EngineCheck(address, images()).engineAnswers()) {
+            return Optional.empty();
+        }
+        return Optional.of("Strangers' programs are held in containers, and no Docker engine answers at "
+                + address.uri() + ". Install or start Docker.");
+    }
+
+    @Override
+    public void pull(Progress progress) {
+        new ImageStore(Engine.connect(EngineAddress.find(environment))).need(name(), SETTING, progress);
+    }
+
+    @Override
+    public int java(Run run) {
+        Ready at = ready(run);
+        String mark = "java-of-" + at.image().shortId();
+        Optional<byte[]> known = at.cache().read(mark);
+        if (known.isPresent()) {
+            return known.get()[0];
+        }
+        String said = String.join(
+                "\n",
+                OneShotContainer.run(
+                                at.engine(),
+                                "asking the image " + at.image().name() + " for its Java",
+                                "",
+                                Map.of(),
+                                docker -> docker.createContainerCmd(at.image().name())
+                                        .withEntrypoint("java")
+                                        .withCmd("-version")
+                                        .withLabels(at.labels().ofRun())
+                                        .withHostConfig(
+                                                HostConfig.newHostConfig().withNetworkMode("none")))
+                        .said());
+        Matcher matcher = RELEASE.matcher(said);
+        if (!matcher.find()) {
+            throw new ClusterException("The image " + at.image().name() + " has no Java that says its version. Set "
+                    + SETTING + " to another image.");
+        }
+        byte release = (byte) Integer.parseInt(matcher.group(1));
+        at.cache().write(mark, new byte[] {release});
+        return release;
+    }
+
+    @Override
+    public SandboxedJvm open(SandboxSpec spec, Run run) {
+        Ready at = ready(run);
+        return ContainerJvm.open(at.engine(), () -> {
+            String volume = at.jars().of(spec.jars(), at.image().name());
+            SandboxImage image = new SandboxImage(at.image().name(), volume, at.labels());
+            return docker -> image.command(docker, spec);
+        });
+    }
+
+    @Override
+    public Shelf shelf(Path folder, Run run) {
+        Ready at = ready(run);
+        return ContainerShelf.make(at.engine(), at.image().name(), at.labels(), folder);
+    }
+
+    private synchronized Ready ready(Run run) {
+        if (ready.isEmpty()) {
+            EngineAddress address = EngineAddress.find(environment);
+            Engine engine = Engine.connect(address);
+            Labels labels = Labels.of(run);
+            ImageInfoCache cache = ImageInfoCache.of(run);
+            // A program of its own, such as a proof, may not have looked for what a run that died has left.
+            new Sweep(engine, labels, run).dead().forEach(LOG::info);
+            ImageStore.Found image = new ImageStore(engine).need(name(), SETTING, Progress.silent());
+            ready = Optional.of(new Ready(engine, labels, cache, new SandboxJars(engine, labels, cache), image));
+        }
+        return ready.get();
+    }
+
+    private String name() {
+        return Optional.ofNullable(environment.get(SETTING))
+                .filter(image -> !image.isBlank())
+                .map(image -> Images.tagged(image.strip()))
+                .orElseGet(() -> images().of(Software.ZOOKEEPER));
+    }
+
+    private Images images() {
+        return Images.configured(environment, name -> Optional.ofNullable(System.getProperty(name)));
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.labs.sandbox.container;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.Ulimit;
+import com.github.dockerjava.api.model.VolumesFrom;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import quorumbook.labs.cell.Shelf;
+import quorumbook.labs.cluster.container.ImageLayout;
+import quorumbook.labs.cluster.container.Labels;
+import quorumbook.labs.sandbox.SandboxSpec;
+
+/**
+ * The container settings of a sandbox. The kernel enforces every restriction, not Java.
+ *
+ * @param jars the volume with its class path
+ */
+record SandboxImage(String image, String jars, Labels labels) {
+    static final String JARS = "/quorumbook-jars";
+    private static final long MEGABYTE = 1L << 20;
+    /** For what a JVM needs beside its heap. */
+    private static final int BESIDE_THE_HEAP = 256;
+
+    private static final long PROCESSES = 200;
+    private static final long FILES = 1024;
+    private static final long LONGEST_FILE = 32 * MEGABYTE;
+    /** Whoever looks at a shelf has to read all of it, and a file that is empty can seem to be that long. */
+    private static final long LONGEST_ON_A_SHELF = MEGABYTE;
+
+    private static final long ONE_CPU = 1_000_000_000L;
+    static final String USER = ImageLayout.NOBODY + ":" + ImageLayout.NOBODY;
+
+    /** Where a program begins, and what is taken for its home. */
+    static final String HOME = "/tmp";
+
+    CreateContainerCmd command(DockerClient docker, SandboxSpec spec) {
+        return docker.createContainerCmd(image)
+                .withEntrypoint("java")
+                .withCmd(arguments(spec))
+                .withUser(USER)
+                .withWorkingDir(HOME)
+                .withHostName("cell")
+                .withLabels(labels.ofRun())
+                .withStdinOpen(true)
+                .withStdInOnce(true)
+                .withAttachStdin(true)
+                .withAttachStdout(true)
+                .withAttachStderr(true)
+                .withTty(false)
+                .withHostConfig(host(spec));
+    }
+
+    private static List<String> arguments(SandboxSpec spec) {
+        List<String> arguments = new ArrayList<>(spec.options());
+        arguments.addAll(List.of("-Xmx" + spec.heapMegabytes() + "m", "-XX:MaxDirectMemorySize=64m"));
+        arguments.addAll(List.of("-Djava.io.tmpdir=" + HOME, "-Duser.home=" + HOME));
+        arguments.addAll(List.of("-cp", classPath(spec), spec.mainClass()));
+        return arguments;
+    }
+
+    private static String classPath(SandboxSpec spec) {
+        return spec.jars().stream()
+                .map(Path::getFileName)
+                .map(name -> JARS + "/" + name)
+                .collect(Collectors.joining(":"));
+    }
+
+    private HostConfig host(SandboxSpec spec) {
+        long longest = spec.shelf().isPresent() ? LONGEST_ON_A_SHELF : LONGEST_FILE;
+        long memory = (spec.heapMegabytes() + BESIDE_THE_HEAP) * MEGABYTE;
+        return HostConfig.newHostConfig()
+                // Its connections to the servers come and go by its standard streams.
+                .withNetworkMode("none")
+                .withReadonlyRootfs(true)
+                .withCapDrop(Capability.ALL)
+                .withSecurityOpts(List.of("no-new-privileges"))
+                .withPidsLimit(PROCESSES)
+                .withMemory(memory)
+                .withMemorySwap(memory)
+                .withNanoCPUs(ONE_CPU)
+                .withTmpFs(Map.of(HOME, "rw,noexec,nosuid,nodev,size=32m,mode=1777"))
+                .withShmSize(MEGABYTE)
+                .withIpcMode("private")
+                .withUlimits(new Ulimit[] {
+                    new Ulimit("nofile", FILES, FILES),
+                    new Ulimit("core", 0L, 0L),
+                    new Ulimit("fsize", longest, longest)
+                })
+                // What it prints is not kept by the engine.
+                .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
+                .withOomScoreAdj(500)
+                .withBinds(Bind.parse(jars + ":" + JARS + ":ro"))
+                .withVolumesFrom(spec.shelf().map(Shelf::id).map(VolumesFrom::new).stream()
+                        .toList());
+    }
+}
