@@ -1,0 +1,86 @@
+package quorumbook.labs.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.search.Injection;
+import quorumbook.labs.search.Plan;
+import quorumbook.labs.search.Point;
+
+class InjectorTest {
+    private static final ClientRequest READ = new ClientRequest("getData", "/a", "", false, Set.of());
+    private static final ClientRequest CREATE = create("/a/n-");
+
+    private static ClientRequest create(String path) {
+        return new ClientRequest("create", path, "", false, Set.of(RequestKind.CREATE));
+    }
+
+    private static Injection at(String operation, int occurrence, int times) {
+        return new Injection(new Point("a#1", operation, occurrence), 0, times);
+    }
+
+    private static Injector injector(Disturbance disturbance, Injection... plan) {
+        Injector injector = new Injector(new Plan(0, List.of(plan)));
+        injector.open("a", List.of(disturbance));
+        return injector;
+    }
+
+    private static List<Boolean> disturbed(Injector injector, ClientRequest... requests) {
+        return Stream.of(requests)
+                .map(request -> injector.visit("a", request, Set.of(Disturbance.Timing.BEFORE_REPLY))
+                        .isPresent())
+                .toList();
+    }
+
+    @Test
+    void countsEachOperationByItself() {
+        assertThat(disturbed(injector(Disturbance.lostReply(), at("getData", 2, 1)), READ, CREATE, READ, READ))
+                .containsExactly(false, false, true, false);
+    }
+
+    @Test
+    void repeatsOnlyAtTheSameOperationAndOnlyAsOftenAsPlanned() {
+        Injector injector = injector(Disturbance.lostReply().repeated(2), at("getData", 1, 2));
+
+        assertThat(disturbed(injector, READ, CREATE, READ, READ)).containsExactly(true, false, true, false);
+    }
+
+    @Test
+    void aChangeHappensOnceUnlessItIsRepeatable() {
+        Injector injector =
+                injector(Disturbance.change("it changes", () -> {}), at("getData", 1, 1), at("getData", 2, 1));
+
+        assertThat(disturbed(injector, READ, READ)).containsExactly(true, false);
+    }
+
+    @Test
+    void aDisturbanceOfTheRecoveryIsNeverTheFirst() {
+        assertThat(disturbed(injector(Disturbance.lostReply().onlyInRecovery(), at("getData", 1, 1)), READ))
+                .containsExactly(false);
+    }
+
+    @Test
+    void aProtectedCreateOfCuratorIsLostOnlyOnce() {
+        ClientRequest curators = create("/a/_c_1234-n-");
+        Injector injector = injector(Disturbance.lostReply(), at("create", 1, 1), at("create", 2, 1));
+
+        assertThat(disturbed(injector, curators, curators)).containsExactly(true, false);
+    }
+
+    @Test
+    void aDisturbanceDoesNotBeginAfterTheScenarioHasStoppedDisturbing() {
+        Disturbance lost = Disturbance.lostReply();
+        Injector injector = injector(lost, at("getData", 1, 1));
+        disturbed(injector, READ);
+
+        injector.closeWindows();
+
+        assertThat(injector.begin("a", lost)).isFalse();
+        assertThat(injector.reachedAll()).isFalse();
+    }
+}

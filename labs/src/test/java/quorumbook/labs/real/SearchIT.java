@@ -1,0 +1,230 @@
+package quorumbook.labs.real;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.Check;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict.Outcome;
+import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Event.CaseOutcome;
+import quorumbook.labs.history.Event.SearchedCase;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Search;
+import quorumbook.labs.kit.Worker;
+
+/** The fault search itself, on a real server. Each scripted program increments a counter, and has a bug at a known place. */
+@Tag("smoke")
+class SearchIT {
+    private static final String PHASE = "the counter is incremented";
+    /** Each attempt draws other paths, since the znodes of a failed case stay. */
+    private static final AtomicInteger SEEDS = new AtomicInteger();
+
+    private static Servers servers;
+
+    @BeforeAll
+    static void launch() throws Exception {
+        servers = Servers.of(Ensemble.standalone());
+    }
+
+    @AfterAll
+    static void end() {
+        servers.close();
+    }
+
+    @Test
+    void aRightProgramIsDisturbedAtEachRequestAndInItsRecovery() throws Exception {
+        Report report = search(SearchIT::rivalWrites, (zk, path, log) -> increment(zk, path, Integer.MAX_VALUE));
+
+        assertThat(report.outcome()).isEqualTo(Outcome.PASS);
+        assertThat(cases(report))
+                .extracting(SearchedCase::id)
+                .startsWith("s1")
+                .contains("s1, d1 at a#1 getData 1", "s1, d1 at a#1 setData 1")
+                .contains("s1, d1 at a#1 getData 1, d1 at a#1 getData 2");
+    }
+
+    @Test
+    void theFirstFailureEndsTheSearch() throws Exception {
+        Report report = search(SearchIT::rivalWrites, (zk, path, log) -> overwrite(zk, path));
+
+        assertThat(failedCase(report)).isEqualTo("s1, d1 at a#1 getData 1");
+        assertThat(cases(report)).hasSize(2);
+    }
+
+    @Test
+    void aSecondDisturbanceFindsABugInTheRecovery() throws Exception {
+        Report report = search(SearchIT::rivalWrites, (zk, path, log) -> {
+            if (!increment(zk, path, 1)) {
+                overwrite(zk, path);
+            }
+        });
+
+        assertThat(failedCase(report)).startsWith("s1, d1 at a#1 getData 1");
+        assertThat(report.history().all(Event.Intervened.class)).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void aRepeatedDisturbanceFindsAProgramThatGivesUp() throws Exception {
+        Report report = search(SearchIT::rivalWrites, (zk, path, log) -> increment(zk, path, 4));
+
+        assertThat(failedCase(report)).endsWith(" x6");
+    }
+
+    @Test
+    void aFailureThatDoesNotHappenAgainIsNotCharged() throws Exception {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+
+        Report report = search(SearchIT::rivalWrites, (zk, path, log) -> {
+            if (!increment(zk, path, 1) && hasFailed.getAndSet(true)) {
+                increment(zk, path, Integer.MAX_VALUE);
+            }
+        });
+
+        assertThat(report.outcome()).isEqualTo(Outcome.PASS);
+        assertThat(cases(report)).extracting(SearchedCase::outcome).containsOnlyOnce(CaseOutcome.NOT_REPRODUCED);
+    }
+
+    @Test
+    void interleavingFindsALostUpdateAndAcceptsCompareAndSet() throws Exception {
+        assertThat(failedCase(search(SearchIT::twoWorkers, (zk, path, log) -> overwrite(zk, path))))
+                .isEqualTo("s1, d1 at a#1 getData 1");
+        assertThat(search(SearchIT::twoWorkers, (zk, path, log) -> increment(zk, path, Integer.MAX_VALUE))
+                        .outcome())
+                .isEqualTo(Outcome.PASS);
+    }
+
+    @Test
+    void aLostReplyFindsAnIncrementThatIsRepeated() throws Exception {
+        Report report = search(SearchIT::lostReply, (zk, path, log) -> {
+            while (true) {
+                try {
+                    increment(zk, path, Integer.MAX_VALUE);
+                    return;
+                } catch (KeeperException.ConnectionLossException lost) {
+                    log.accept("retry", "");
+                }
+            }
+        });
+
+        assertThat(failedCase(report)).isEqualTo("s1, d1 at a#1 setData 1");
+    }
+
+    private static void rivalWrites(Case run) throws Exception {
+        String counter = counter(run);
+        AtomicInteger rivals = new AtomicInteger();
+        Worker worker = run.worker("a");
+        run.disturb(
+                worker,
+                Disturbance.change("a rival increments", () -> {
+                            increment(run.bench().zooKeeper(), counter, Integer.MAX_VALUE);
+                            rivals.incrementAndGet();
+                        })
+                        .repeated(6));
+        worker.call(Call.of("increment", counter));
+        run.stopDisturbing();
+        expectCount(run, counter, rivals.get() + 1);
+    }
+
+    private static void lostReply(Case run) throws Exception {
+        String counter = counter(run);
+        Worker worker = run.worker("a");
+        run.disturb(worker, Disturbance.lostReply());
+        worker.call(Call.of("increment", counter));
+        run.stopDisturbing();
+        expectCount(run, counter, 1);
+    }
+
+    private static void twoWorkers(Case run) throws Exception {
+        String counter = counter(run);
+        Worker second = run.worker("b");
+        run.interleave(run.worker("a"), Call.of("increment", counter), second, Call.of("increment", counter));
+        second.awaitReturn();
+        expectCount(run, counter, 2);
+    }
+
+    private static String counter(Case run) throws Exception {
+        return run.bench()
+                .zooKeeper()
+                .create(run.freshZnode("root") + "/n", bytes(0), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private static void expectCount(Case run, String counter, int expected) throws Exception {
+        int actual = read(run.bench().zooKeeper(), counter, new Stat());
+        run.expect(actual == expected, "the counter is {0}", "it is {1}", expected, actual);
+    }
+
+    private static boolean increment(ZooKeeper zk, String path, int attempts) throws Exception {
+        for (int attempt = 0; attempt < attempts; attempt++) {
+            Stat stat = new Stat();
+            try {
+                zk.setData(path, bytes(read(zk, path, stat) + 1), stat.getVersion());
+                return true;
+            } catch (KeeperException.BadVersionException changed) {
+                // The next attempt reads the new value.
+            }
+        }
+        return false;
+    }
+
+    private static void overwrite(ZooKeeper zk, String path) throws Exception {
+        zk.setData(path, bytes(read(zk, path, new Stat()) + 1), -1);
+    }
+
+    private static int read(ZooKeeper zk, String path, Stat stat) throws Exception {
+        return Integer.parseInt(new String(zk.getData(path, false, stat), UTF_8));
+    }
+
+    private static byte[] bytes(int number) {
+        return Integer.toString(number).getBytes(UTF_8);
+    }
+
+    private static Report search(Search.Scenario scenario, InThisJvm.Work program) throws Exception {
+        try (Attempt attempt = Attempt.begin(new Counter(scenario), servers.cluster(), SEEDS.incrementAndGet())) {
+            attempt.bench().lend(new InThisJvm(program, attempt.bench().clock()));
+            return attempt.check();
+        }
+    }
+
+    private static List<SearchedCase> cases(Report report) {
+        return report.history().last(Event.Searched.class).orElseThrow().cases();
+    }
+
+    private static String failedCase(Report report) {
+        assertThat(report.outcome()).isEqualTo(Outcome.FAIL);
+        SearchedCase last = cases(report).get(cases(report).size() - 1);
+        assertThat(last.outcome()).isEqualTo(CaseOutcome.FAILED);
+        return last.id();
+    }
+
+    private static final class Counter extends Exercise {
+        Counter(Search.Scenario scenario) {
+            super(named("zookeeper/counter")
+                    .given(draw -> draw.word("root", "/counter-"))
+                    .search(2, Search.when(PHASE, scenario)));
+        }
+
+        @Override
+        public List<Check> checks() {
+            return List.of(check("counts", "no increment is lost", Checks.completes(PHASE)));
+        }
+    }
+}
