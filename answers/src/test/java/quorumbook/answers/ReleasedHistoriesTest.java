@@ -13,8 +13,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
-import quorumbook.labs.Report;
 import quorumbook.labs.history.HistoryFile;
+import quorumbook.labs.legacy.StoredHistories;
 
 /**
  * A stored receipt must replay to its stored verdict, although the trial has changed since. Each entry of an archive has the verdicts
@@ -53,7 +53,7 @@ class ReleasedHistoriesTest {
     }
 
     private static Stream<String> verdicts(Lab lab, String history) {
-        return Report.of(lab, HistoryFile.parse("history", history).history()).judged().stream()
+        return StoredHistories.judge(lab, HistoryFile.parse("history", history).history()).judged().stream()
                 .map(each -> each.check().id() + "=" + each.verdict().word());
     }
 }

@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
@@ -123,7 +124,8 @@ final class ReplayCli implements Callable<Integer> {
     private static Optional<Report> judged(Receipt kept, Lab lab) throws IOException {
         return kept.history().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Report.of(lab, Receipt.readHistory(kept.history().get())));
+                : Optional.of(StoredHistories.judge(
+                        lab, Receipt.readHistory(kept.history().get())));
     }
 
     private Optional<Report> again(Receipt kept, Book book, Screen screen) throws InterruptedException {

@@ -1,12 +1,10 @@
 package quorumbook.labs.kafka.consumergroups;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
@@ -22,6 +20,7 @@ public final class ConsumerGroups extends Exercise {
 
     public ConsumerGroups() {
         super(named("kafka/consumer-groups")
+                .revision(2)
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "clicks-"))
                 .setUp(WorkerGroup::prepare)
@@ -76,10 +75,5 @@ public final class ConsumerGroups extends Exercise {
                                 "each consumer reports the partitions that it owns, after a join and after a crash",
                                 Checks.completes(MOVES))
                         .after(member));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

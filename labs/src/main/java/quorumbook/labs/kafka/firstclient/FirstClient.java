@@ -1,12 +1,10 @@
 package quorumbook.labs.kafka.firstclient;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
@@ -23,6 +21,7 @@ public final class FirstClient extends Exercise {
 
     public FirstClient() {
         super(named("kafka/first-client")
+                .revision(2)
                 .on(KRaft.combined(1))
                 .given(draw -> draw.word("topic", "greetings-"))
                 .setUp(WorkerGroup::prepare)
@@ -53,10 +52,5 @@ public final class FirstClient extends Exercise {
                                 "readAll returns a topic from its beginning",
                                 Checks.completes(READ, SLOW_JOIN))
                         .after(sent));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -1,12 +1,10 @@
 package quorumbook.labs.kafka.idempotence;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
@@ -23,6 +21,7 @@ public final class Idempotence extends Exercise {
 
     public Idempotence() {
         super(named("kafka/idempotence")
+                .revision(2)
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "payments-"))
                 .setUp(bench -> Topics.create(bench, bench.given().value("topic"), 1))
@@ -69,10 +68,5 @@ public final class Idempotence extends Exercise {
                                         Outage.LENGTH.toSeconds()),
                                 Checks.completes(LOST_REQUEST, OUTAGE))
                         .after(written));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -28,7 +28,6 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Trial;
@@ -62,6 +61,7 @@ public final class ManyClients extends Exercise {
 
     public ManyClients() {
         super(named("kafka/many-clients")
+                .revision(2)
                 .on(KRaft.combined(1)
                         .with(ServerSettings.DEFAULT
                                 .atFullSpeed()
@@ -179,15 +179,6 @@ public final class ManyClients extends Exercise {
                                 "the noisy client is held to 200 KB/s",
                                 ManyClients::noisyHasItsQuota)
                         .after(free));
-    }
-
-    /** Revision 1 recorded only how the broker treated the lab's clients. */
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Map.of(
-                "others-are-not-throttled", ManyClients::othersAreFree,
-                "all-clients-are-served", ManyClients::allAreServed,
-                "noisy-client-is-throttled", ManyClients::noisyIsThrottled));
     }
 
     private static Verdict othersHaveNoQuota(Evidence evidence) {

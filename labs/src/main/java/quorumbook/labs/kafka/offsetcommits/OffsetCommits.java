@@ -1,13 +1,11 @@
 package quorumbook.labs.kafka.offsetcommits;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
@@ -24,6 +22,7 @@ public final class OffsetCommits extends Exercise {
 
     public OffsetCommits() {
         super(named("kafka/offset-commits")
+                .revision(2)
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "orders-"))
                 .setUp(WorkerGroup::prepare)
@@ -98,10 +97,5 @@ public final class OffsetCommits extends Exercise {
                                 "atMostOnce processes no record twice, even after a crash",
                                 Checks.completes(MOST_READS, MOST_CRASHES))
                         .after(committed));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -4,7 +4,6 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.RequestKind;
@@ -14,7 +13,6 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
@@ -38,6 +36,7 @@ public final class CompareAndSet extends Exercise {
     /** The first three searches ask more and more of the same situation, so that each check earns its points by itself. */
     public CompareAndSet() {
         super(named("zookeeper/compare-and-set")
+                .revision(2)
                 .given(draw ->
                         draw.word("root", "/counters-").number("visits", 20, 90).number("start", 1000, 8999))
                 .znode("$root/visits", "$visits")
@@ -185,10 +184,5 @@ public final class CompareAndSet extends Exercise {
     private static Verdict wasCalled(Evidence evidence) {
         require(!evidence.lastTrial().all(Event.Searched.class).isEmpty(), "increment was not called");
         return pass("increment was called");
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -1,11 +1,9 @@
 package quorumbook.labs.zookeeper.configuration;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /** Configuration that is pushed to all workers, and is never a mix of two revisions or out of date. */
@@ -24,6 +22,7 @@ public final class Configuration extends Exercise {
 
     public Configuration() {
         super(named("zookeeper/configuration")
+                .revision(2)
                 .given(draw -> draw.word("config", "/config-"))
                 .znode("$config", "")
                 .search(
@@ -70,10 +69,5 @@ public final class Configuration extends Exercise {
                         .after(REACHES_ALL),
                 check(NO_POLLING, "the followers wait for watches and do not poll", Checks.completes(IDLE))
                         .after(REACHES_ALL));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -1,11 +1,9 @@
 package quorumbook.labs.zookeeper.discovery;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /** A client that follows servers going online and offline, and keeps working while ZooKeeper is unreachable. */
@@ -22,6 +20,7 @@ public final class Discovery extends Exercise {
 
     public Discovery() {
         super(named("zookeeper/discovery")
+                .revision(2)
                 .given(draw -> draw.word("servers", "/servers-"))
                 .znode("$servers", "")
                 .search(
@@ -75,10 +74,5 @@ public final class Discovery extends Exercise {
                         .after(first),
                 check(NO_POLLING, "the client waits for watches and does not poll", Checks.completes(IDLE))
                         .after(first));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

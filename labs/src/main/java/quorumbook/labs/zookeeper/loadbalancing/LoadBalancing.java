@@ -1,7 +1,6 @@
 package quorumbook.labs.zookeeper.loadbalancing;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
@@ -15,7 +14,6 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Search;
@@ -46,6 +44,7 @@ public final class LoadBalancing extends Exercise {
 
     public LoadBalancing() {
         super(named("zookeeper/load-balancing")
+                .revision(2)
                 .given(draw -> draw.word("pool", "/pool-"))
                 .asks(SHARE)
                 .znode("$pool/web1", "3")
@@ -226,10 +225,5 @@ public final class LoadBalancing extends Exercise {
         long share = evidence.phase(JOIN_AT_ZERO).get(RUSH);
         return prediction.compare(
                 share, "it got {0}: it has the lowest count until it has caught up with the others", share);
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

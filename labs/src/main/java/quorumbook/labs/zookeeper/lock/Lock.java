@@ -1,11 +1,9 @@
 package quorumbook.labs.zookeeper.lock;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /** A lock without the herd effect. Copies of the learner's program queue for it while replies are lost and holders fail. */
@@ -27,6 +25,7 @@ public final class Lock extends Exercise {
 
     public Lock() {
         super(named("zookeeper/lock")
+                .revision(2)
                 .given(draw -> draw.word("locks", "/locks-"))
                 .znode("$locks", "")
                 .search(
@@ -75,10 +74,5 @@ public final class Lock extends Exercise {
                         STOPS,
                         "a copy that has lost the lock does not go on with its work",
                         Checks.completes(LOST_LOCK)));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -1,11 +1,9 @@
 package quorumbook.labs.zookeeper.membership;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /** Cluster management: who is in the group, and in which state. */
@@ -25,6 +23,7 @@ public final class Membership extends Exercise {
 
     public Membership() {
         super(named("zookeeper/membership")
+                .revision(2)
                 .given(draw -> draw.word("group", "/group-"))
                 .znode("$group", "")
                 .search(
@@ -71,10 +70,5 @@ public final class Membership extends Exercise {
                         .after(first),
                 check(NO_POLLING, "the observer waits for watches and does not poll", Checks.completes(IDLE))
                         .after(first));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

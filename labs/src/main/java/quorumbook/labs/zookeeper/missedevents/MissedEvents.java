@@ -2,7 +2,6 @@ package quorumbook.labs.zookeeper.missedevents;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -20,7 +19,6 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Model;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Search;
@@ -54,6 +52,7 @@ public final class MissedEvents extends Exercise {
 
     public MissedEvents() {
         super(named("zookeeper/missed-events")
+                .revision(2)
                 .given(draw -> draw.word("stock", "/stock-").word("play", "/play-"))
                 .asks(SET_TWICE, CAME_AND_WENT, CHILD)
                 .znode("$stock/apples", "3")
@@ -149,11 +148,6 @@ public final class MissedEvents extends Exercise {
                                 "the mirror uses watches, and sends nothing in five idle seconds",
                                 Checks.completes(IDLE))
                         .after(first));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 
     private static Verdict predicted(Evidence evidence, Question<Long> question, String why) {

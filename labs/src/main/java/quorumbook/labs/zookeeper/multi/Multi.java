@@ -1,7 +1,6 @@
 package quorumbook.labs.zookeeper.multi;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.Check;
 import quorumbook.labs.fault.RequestKind;
@@ -10,7 +9,6 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -32,6 +30,7 @@ public final class Multi extends Exercise {
 
     public Multi() {
         super(named("zookeeper/multi")
+                .revision(2)
                 .given(draw -> draw.word("bank", "/bank-"))
                 .znode("$bank/status", "open")
                 .znode("$bank/checking", "100")
@@ -172,10 +171,5 @@ public final class Multi extends Exercise {
                                 "a transfer is refused if the bank closes meanwhile",
                                 Checks.completes(CLOSED))
                         .after(atomic));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -4,13 +4,11 @@ import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
@@ -30,6 +28,7 @@ public final class Naming extends Exercise {
 
     public Naming() {
         super(named("zookeeper/naming")
+                .revision(2)
                 .given(draw -> draw.word("service", "/orders-"))
                 .znode("$service", "")
                 .search(
@@ -119,10 +118,5 @@ public final class Naming extends Exercise {
                                 "a server whose create never arrived is registered all the same",
                                 Checks.completes(LOST_REQUEST))
                         .after(living));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

@@ -1,12 +1,10 @@
 package quorumbook.labs.zookeeper.oneshotwatches;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /** A watch fires once. The learner's {@code follow(path)} must still end up with the newest value, without polling. */
@@ -25,6 +23,7 @@ public final class OneShotWatches extends Exercise {
 
     public OneShotWatches() {
         super(named("zookeeper/one-shot-watches")
+                .revision(2)
                 .given(OneShotWatches::draw)
                 .znode("$price", "$first")
                 .search(
@@ -75,10 +74,5 @@ public final class OneShotWatches extends Exercise {
                                 "the program waits for watches and does not poll",
                                 Checks.completes(IDLE).and(Checks.testedIn(BURSTS)))
                         .after(first));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

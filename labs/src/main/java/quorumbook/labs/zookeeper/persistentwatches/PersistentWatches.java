@@ -1,11 +1,9 @@
 package quorumbook.labs.zookeeper.persistentwatches;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /** A cache of a subtree with one recursive watch, which reports nothing of what happened during a disconnection. */
@@ -23,6 +21,7 @@ public final class PersistentWatches extends Exercise {
 
     public PersistentWatches() {
         super(named("zookeeper/persistent-watches")
+                .revision(2)
                 .given(draw -> draw.word("site", "/site-"))
                 .znode("$site/eu/rack1", "on")
                 .search(
@@ -72,10 +71,5 @@ public final class PersistentWatches extends Exercise {
                                 "the cache sees a change that is made while it loads",
                                 Checks.completes(STARTING))
                         .after(FOLLOWS));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

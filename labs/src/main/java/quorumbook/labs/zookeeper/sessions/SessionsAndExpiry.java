@@ -1,11 +1,9 @@
 package quorumbook.labs.zookeeper.sessions;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Search;
 
 /**
@@ -25,6 +23,7 @@ public final class SessionsAndExpiry extends Exercise {
 
     public SessionsAndExpiry() {
         super(named("zookeeper/sessions")
+                .revision(2)
                 .given(draw -> draw.word("members", "/members-").number("asked", 300, 600))
                 .asks(KilledClient.GRANTED, KilledClient.GONE)
                 .znode("$members", "")
@@ -70,10 +69,5 @@ public final class SessionsAndExpiry extends Exercise {
                         .after(REGISTERED),
                 check(NEVER_TWO, "at no time are two znodes registered", Checks.completes(LOSS))
                         .after(REGISTERED));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

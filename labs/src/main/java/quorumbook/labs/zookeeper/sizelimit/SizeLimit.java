@@ -1,14 +1,12 @@
 package quorumbook.labs.zookeeper.sizelimit;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
@@ -36,6 +34,7 @@ public final class SizeLimit extends Exercise {
 
     public SizeLimit() {
         super(named("zookeeper/size-limit")
+                .revision(2)
                 // A server keeps its last 500 writes in memory, which needs the larger heap.
                 .on(Ensemble.standalone().with(ServerSettings.DEFAULT.atFullSpeed()))
                 .given(draw -> draw.word("blob", "/blob-").word("doc", "/doc-"))
@@ -101,10 +100,5 @@ public final class SizeLimit extends Exercise {
                         .after(duringStore),
                 check("old-chunks-are-deleted", "old documents do not pile up", Checks.completes(MANY))
                         .after(loaded));
-    }
-
-    @Override
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of(Revision1.judges());
     }
 }

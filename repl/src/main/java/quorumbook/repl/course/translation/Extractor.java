@@ -232,8 +232,6 @@ public final class Extractor {
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(java|jte|md|txt)"))
-                        // These judge only the histories of an earlier release.
-                        .filter(file -> !file.getFileName().toString().matches("Revision\\d.*"))
                         // Their strings are searched for in the servers' logs.
                         .filter(file -> !file.endsWith("ElectionLog.java") && !file.endsWith("ServerLogReader.java"))
                         .sorted(Comparator.comparing(Extractor::portable))

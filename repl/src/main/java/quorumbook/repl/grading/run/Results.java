@@ -13,6 +13,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
+import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
@@ -143,7 +144,7 @@ public final class Results {
         Lesson translated = book.translator()
                 .lesson(book.lesson(exercise))
                 .filledWith(history.given().values());
-        return Report.of(lab.get(), history).judged().stream()
+        return StoredHistories.judge(lab.get(), history).judged().stream()
                 .collect(Collectors.toMap(each -> check(each, english), each -> check(each, translated)));
     }
 

@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.configuration;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -14,21 +14,21 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code zookeeper/configuration}. */
+final class ConfigurationJudges {
     private static final String OVERLAP = "reads and writes overlap";
     private static final String STALE = "an old revision is published again";
     private static final String RACE = "two publishers publish the same revision";
     private static final Note<String> PUBLISHED = Note.text("published");
 
-    private Revision1() {}
+    private ConfigurationJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "only-published-revisions",
-                Revision1::onlyPublished,
+                ConfigurationJudges::onlyPublished,
                 "stale-publisher-is-refused",
-                Revision1::publishedOnce,
+                ConfigurationJudges::publishedOnce,
                 "current-after-a-reconnect",
                 Checks.completes("a follower was disconnected", "a follower's read is lost"),
                 "followers-do-not-poll",

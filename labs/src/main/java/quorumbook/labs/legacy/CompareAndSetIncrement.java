@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.compareandset;
+package quorumbook.labs.legacy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import quorumbook.labs.history.Znode;
  * @param rivals the number of those updates
  * @param writes how often the program set the counter
  */
-record Revision1Increment(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
+record CompareAndSetIncrement(int number, Outcome outcome, long by, int rivals, int writes, Event.TreeSeen after) {
     /** The value after each of the rival's updates. */
     private static final Note<Long> UPDATED = Note.number("somebody else has counted");
 
@@ -26,8 +26,8 @@ record Revision1Increment(int number, Outcome outcome, long by, int rivals, int 
     private static final Note<Long> STEP = Note.number("somebody else adds each time");
 
     /** The calls in order, up to the first after which no number was read. */
-    static List<Revision1Increment> all(History trial, String path) {
-        List<Revision1Increment> increments = new ArrayList<>();
+    static List<CompareAndSetIncrement> all(History trial, String path) {
+        List<CompareAndSetIncrement> increments = new ArrayList<>();
         long value = trial.given().number("start");
         int version = 0;
         for (Operation call :
@@ -41,14 +41,14 @@ record Revision1Increment(int number, Outcome outcome, long by, int rivals, int 
                     .map(Event.TreeSeen.class::cast);
             Optional<Znode> counter =
                     seen.flatMap(tree -> tree.znodes().stream().findFirst());
-            Optional<Long> now = counter.map(Znode::data).flatMap(Revision1Counter::number);
+            Optional<Long> now = counter.map(Znode::data).flatMap(CompareAndSetCounter::number);
             if (now.isEmpty()) {
                 break;
             }
             int rivals = trial.part(call.invoked(), call.ended()).timesNoted(UPDATED.name());
             long theirs = rivals * STEP.in(trial.part(0, call.ended())).orElse(1L);
             int writes = counter.orElseThrow().dataVersion() - version - rivals;
-            increments.add(new Revision1Increment(
+            increments.add(new CompareAndSetIncrement(
                     increments.size() + 1,
                     call.outcome(),
                     now.get() - value - theirs,

@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.compareandset;
+package quorumbook.labs.legacy;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -6,7 +6,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Note;
 
 /** The counters of a trial of revision 1. */
-enum Revision1Counter {
+enum CompareAndSetCounter {
     /** Several workers increment it at once. */
     RACE,
     /** The same workers increment it without versions. Its lost updates prove that they did collide. */

@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.lock;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -22,31 +22,31 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Trial;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-record Revision1(Evidence trial) {
+/** Judges revision 1 of {@code zookeeper/lock}. */
+record LockJudges(Evidence trial) {
 
     static Map<String, Judge> judges() {
         return Map.of(
-                Lock.QUEUES,
+                "each-copy-queues",
                 e -> of(e).eachCopyQueues(),
-                Lock.RECOVERS,
+                "one-znode-after-a-lost-reply",
                 e -> of(e).oneZnodeAfterALostReply(),
-                Lock.ONE_HOLDER,
+                "one-holder-at-a-time",
                 e -> of(e).oneHolderAtATime(),
-                Lock.IN_ORDER,
+                "first-come-first-served",
                 e -> of(e).firstComeFirstServed(),
-                Lock.FOLLOWS,
+                "the-next-one-follows",
                 e -> of(e).theNextOneFollows(),
-                Lock.ONE_WOKEN,
-                e -> new Revision1Watches(of(e)).oneIsWokenAtATime(),
-                Lock.STOPS,
+                "one-is-woken-at-a-time",
+                e -> new LockWatches(of(e)).oneIsWokenAtATime(),
+                "stops-when-cut-off",
                 e -> of(e).stopsWhenCutOff());
     }
 
     /** What the copies report after the end, while they are shut down, does not count. */
-    static Revision1 of(Evidence evidence) {
+    static LockJudges of(Evidence evidence) {
         Evidence trial = evidence.lastTrial();
-        return new Revision1(
+        return new LockJudges(
                 trial.has(Trial.END)
                         ? trial.part(
                                 0, trial.before(Trial.END).history().events().size() + 1)
@@ -56,11 +56,11 @@ record Revision1(Evidence trial) {
     Verdict eachCopyQueues() {
         Checks.requireCallable(trial, "work(String lock)");
         Failure failure = trial.expected("an ephemeral sequential znode of each copy, right below the lock");
-        long copies = trial.find(Revision1Notes.COPIES).orElse(5L);
+        long copies = trial.find(LockNotes.COPIES).orElse(5L);
         for (int number = 1; number <= copies; number++) {
             String copy = "copy " + number;
-            Note<String> none = Revision1Notes.NO_ZNODE.of(copy);
-            Note<Revision1Notes.Queued> znode = Revision1Notes.ZNODE.of(copy);
+            Note<String> none = LockNotes.NO_ZNODE.of(copy);
+            Note<LockNotes.Queued> znode = LockNotes.ZNODE.of(copy);
             if (trial.has(none)) {
                 return failure.at(none).actual("{0} has none: {1}", copy, trial.get(none));
             }
@@ -70,8 +70,8 @@ record Revision1(Evidence trial) {
             if (!trial.get(znode).ephemeral()) {
                 return failure.at(znode).actual("the znode of {0} is persistent", copy);
             }
-            if (trial.has(Revision1Notes.NOT_NUMBERED.of(copy))
-                    || LockQueue.sequence(trial.get(znode).name()).isEmpty()) {
+            if (trial.has(LockNotes.NOT_NUMBERED.of(copy))
+                    || LockNotes.sequence(trial.get(znode).name()).isEmpty()) {
                 return failure.at(znode)
                         .actual(
                                 "the znode of {0} is {1}, without a number of its parent",
@@ -82,29 +82,26 @@ record Revision1(Evidence trial) {
     }
 
     Verdict oneZnodeAfterALostReply() {
-        Note<String> none = Revision1Notes.NO_ZNODE_AFTER_LOST_REQUEST;
+        Note<String> none = LockNotes.NO_ZNODE_AFTER_LOST_REQUEST;
         if (trial.has(none)) {
             return trial.expected(
                             "{0} creates its znode again, since its first create never arrived",
-                            role(Revision1Notes.LOSES_REQUEST))
+                            role(LockNotes.LOSES_REQUEST))
                     .at(none)
                     .actual("it has none: {0}", trial.get(none));
         }
-        List<String> znodes =
-                trial.find(Revision1Notes.ZNODES_AFTER_LOST_REPLY).orElseThrow(() -> stopWith(undecided()));
-        String copy = role(Revision1Notes.LOSES_REPLY);
+        List<String> znodes = trial.find(LockNotes.ZNODES_AFTER_LOST_REPLY).orElseThrow(() -> stopWith(undecided()));
+        String copy = role(LockNotes.LOSES_REPLY);
         Failure failure = trial.expected("{0} waits, with the one znode that its create made", copy);
-        if (trial.has(Revision1Notes.END_AFTER_LOST_REPLY)) {
-            return failure.at(Revision1Notes.END_AFTER_LOST_REPLY)
-                    .actual(
-                            "it {0}, although its create had made a znode",
-                            trial.get(Revision1Notes.END_AFTER_LOST_REPLY));
+        if (trial.has(LockNotes.END_AFTER_LOST_REPLY)) {
+            return failure.at(LockNotes.END_AFTER_LOST_REPLY)
+                    .actual("it {0}, although its create had made a znode", trial.get(LockNotes.END_AFTER_LOST_REPLY));
         }
-        if (trial.has(Revision1Notes.WAITS_FOR_ITSELF)) {
-            return failure.at(Revision1Notes.WAITS_FOR_ITSELF)
+        if (trial.has(LockNotes.WAITS_FOR_ITSELF)) {
+            return failure.at(LockNotes.WAITS_FOR_ITSELF)
                     .actual("it waits for its own znode to go, as if that were another's");
         }
-        failure.at(Revision1Notes.ZNODES_AFTER_LOST_REPLY);
+        failure.at(LockNotes.ZNODES_AFTER_LOST_REPLY);
         return switch (znodes.size()) {
             case 0 -> failure.actual("it waits, and has none in the queue");
             case 1 ->
@@ -114,19 +111,19 @@ record Revision1(Evidence trial) {
     }
 
     Verdict oneHolderAtATime() {
-        if (trial.has(Revision1Notes.LEFT_THE_QUEUE)) {
+        if (trial.has(LockNotes.LEFT_THE_QUEUE)) {
             return trial.expected("the holder's znode stays in the queue until the holder has reported released")
-                    .at(Revision1Notes.LEFT_THE_QUEUE)
-                    .actual("{0} when its znode was gone", trial.get(Revision1Notes.LEFT_THE_QUEUE));
+                    .at(LockNotes.LEFT_THE_QUEUE)
+                    .actual("{0} when its znode was gone", trial.get(LockNotes.LEFT_THE_QUEUE));
         }
         // stops-when-cut-off judges the work of the two copies that lose the lock. Each event keeps its index.
-        List<String> losers = List.of(role(Revision1Notes.LOSES_SESSION), withoutZnode());
+        List<String> losers = List.of(role(LockNotes.LOSES_SESSION), withoutZnode());
         return judged(history -> oneHolder()
                 .look(new History(
                         history.given(),
                         history.events().stream()
                                 .map(event -> event instanceof Event.Used used && losers.contains(used.client())
-                                        ? new Event.Reported(used.at(), used.client(), Contender.USE, "")
+                                        ? new Event.Reported(used.at(), used.client(), "use", "")
                                         : event)
                                 .toList())));
     }
@@ -136,7 +133,7 @@ record Revision1(Evidence trial) {
     }
 
     Verdict firstComeFirstServed() {
-        return new Revision1Watches(this)
+        return new LockWatches(this)
                 .waitsForALaterOne()
                 .orElseGet(() -> judged(new quorumbook.labs.history.invariant.FirstComeFirstServed(lock(), 2)));
     }
@@ -147,23 +144,21 @@ record Revision1(Evidence trial) {
     }
 
     Verdict theNextOneFollows() {
-        if (trial.has(Revision1Notes.STUCK)) {
-            Revision1Notes.Stuck stuck = trial.get(Revision1Notes.STUCK);
-            return trial.expected("{0}", stuck.expected())
-                    .at(Revision1Notes.STUCK)
-                    .actual("{0}", stuck.actual());
+        if (trial.has(LockNotes.STUCK)) {
+            LockNotes.Stuck stuck = trial.get(LockNotes.STUCK);
+            return trial.expected("{0}", stuck.expected()).at(LockNotes.STUCK).actual("{0}", stuck.actual());
         }
         if (!isWhole()) {
             return undecided();
         }
         for (Event.Noted end : trial.all(Event.Noted.class)) {
-            for (String copy : Revision1Notes.END.subjectOf(end).stream().toList()) {
-                if (!reports(copy).equals(List.of(Contender.ACQUIRED, Contender.USE, Contender.RELEASED))) {
+            for (String copy : LockNotes.END.subjectOf(end).stream().toList()) {
+                if (!reports(copy).equals(List.of("acquired", "use", "released"))) {
                     return trial.expected("{0} reports acquired, use, released", copy)
                             .at(end)
                             .actual("{0} reported {1}", copy, reports(copy));
                 }
-                if (end.value().equals(Revision1Notes.NOT_ENDED)) {
+                if (end.value().equals(LockNotes.NOT_ENDED)) {
                     return trial.expected("the call of {0} returns after released", copy)
                             .at(end)
                             .actual("it has not ended");
@@ -177,36 +172,34 @@ record Revision1(Evidence trial) {
         Set<String> reports = new LinkedHashSet<>();
         for (Event event : trial.history().events()) {
             if (event instanceof Event.Acquired acquired && acquired.client().equals(copy)) {
-                reports.add(Contender.ACQUIRED);
+                reports.add("acquired");
             } else if (event instanceof Event.Used used && used.client().equals(copy)) {
-                reports.add(Contender.USE);
+                reports.add("use");
             } else if (event instanceof Event.Released released
                     && released.client().equals(copy)) {
-                reports.add(Contender.RELEASED);
+                reports.add("released");
             }
         }
         return List.copyOf(reports);
     }
 
     Verdict stopsWhenCutOff() {
-        String cutOff = role(Revision1Notes.LOSES_SESSION);
+        String cutOff = role(LockNotes.LOSES_SESSION);
         if (trial.all(Event.Gone.class).stream().noneMatch(gone -> gone.client().equals(cutOff))) {
             return undecided();
         }
         if (!(trial.satisfies(oneHolder()) instanceof Verdict.Pass)) {
-            return trial.unlessStarved(Revision1Notes.TIME_TO_NOTICE, judged(oneHolder()));
+            return trial.unlessStarved(LockNotes.TIME_TO_NOTICE, judged(oneHolder()));
         }
-        requireEnd(Revision1Notes.END_AFTER_LOST_SESSION, "the call of {0} ends, since its session is lost", cutOff);
-        requireEnd(
-                Revision1Notes.END_AFTER_LOST_ZNODE, "the call of {0} ends, since its znode is gone", withoutZnode());
+        requireEnd(LockNotes.END_AFTER_LOST_SESSION, "the call of {0} ends, since its session is lost", cutOff);
+        requireEnd(LockNotes.END_AFTER_LOST_ZNODE, "the call of {0} ends, since its znode is gone", withoutZnode());
         return pass(
                 "{0} did not use it after that: it {1}",
-                cutOff,
-                require(trial.find(Revision1Notes.END_AFTER_LOST_SESSION), "{0} neither went on nor ended", cutOff));
+                cutOff, require(trial.find(LockNotes.END_AFTER_LOST_SESSION), "{0} neither went on nor ended", cutOff));
     }
 
     private void requireEnd(Note<String> end, String expected, String copy) {
-        if (trial.find(end).equals(Optional.of(Revision1Notes.NOT_ENDED))) {
+        if (trial.find(end).equals(Optional.of(LockNotes.NOT_ENDED))) {
             throw stopWith(trial.expected(expected, copy).at(end).actual("it has not ended"));
         }
     }
@@ -225,12 +218,10 @@ record Revision1(Evidence trial) {
     }
 
     private String withoutZnode() {
-        return trial.find(Revision1Notes.LOSES_ZNODE).orElse(role(Revision1Notes.LOSES_SESSION));
+        return trial.find(LockNotes.LOSES_ZNODE).orElse(role(LockNotes.LOSES_SESSION));
     }
 
     private String lock() {
-        return trial.find(Revision1Notes.LOCK)
-                .or(() -> trial.find(Trial.NUMBER))
-                .orElse("");
+        return trial.find(LockNotes.LOCK).or(() -> trial.find(Trial.NUMBER)).orElse("");
     }
 }

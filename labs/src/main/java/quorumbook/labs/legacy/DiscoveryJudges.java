@@ -1,12 +1,12 @@
-package quorumbook.labs.zookeeper.discovery;
+package quorumbook.labs.legacy;
 
 import java.util.Map;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
-    private Revision1() {}
+/** Judges revision 1 of {@code zookeeper/discovery}. */
+final class DiscoveryJudges {
+    private DiscoveryJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of("client-does-not-poll", evidence -> Polling.isAbsent(evidence.phase("nothing changes")));

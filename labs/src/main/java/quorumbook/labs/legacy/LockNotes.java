@@ -1,12 +1,13 @@
-package quorumbook.labs.zookeeper.lock;
+package quorumbook.labs.legacy;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Note;
 
 /** What the scripted trial of revision 1 has stored. A name that ends in a space takes a copy as its subject. */
-final class Revision1Notes {
+final class LockNotes {
     /** The name of the lock's own znode among those of its queue. */
     static final String ITSELF = ".";
 
@@ -71,7 +72,9 @@ final class Revision1Notes {
     /** Why no copy acquired the lock, as the two halves of a message. */
     record Stuck(String expected, String actual) {}
 
-    private Revision1Notes() {}
+    private static final int DIGITS = 10;
+
+    private LockNotes() {}
 
     /** A name may contain spaces but no slash, so each is stored after a slash. */
     private static Note<List<String>> znodes(String name) {
@@ -81,5 +84,17 @@ final class Revision1Notes {
                         .filter(each -> !each.isEmpty())
                         .toList(),
                 names -> names.stream().map("/"::concat).collect(Collectors.joining()));
+    }
+
+    /** The number at the end of a sequential znode's name. */
+    static OptionalLong sequence(String name) {
+        return name.matches(".*\\d{" + DIGITS + "}")
+                ? OptionalLong.of(Long.parseLong(name.substring(name.length() - DIGITS)))
+                : OptionalLong.empty();
+    }
+
+    /** The start of a name may be long, and its number is enough to identify it. */
+    static String abbreviated(String znode) {
+        return "…" + znode.substring(Math.max(0, znode.length() - DIGITS));
     }
 }

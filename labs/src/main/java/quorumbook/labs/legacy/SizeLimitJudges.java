@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.sizelimit;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -12,8 +12,9 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code zookeeper/size-limit}. */
+final class SizeLimitJudges {
+    private static final int MAX_PACKET_BYTES = 0xfffff;
     private static final String FIRST = "a document of 3 MB was stored";
     private static final String SHORTER = "a shorter document has replaced it";
     private static final String STORE_PAUSED = "store is paused after a write";
@@ -29,25 +30,27 @@ final class Revision1 {
 
     private static final long MAX_STORED = 7_000_000;
 
-    private Revision1() {}
+    private SizeLimitJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "document-is-loaded",
-                Checks.callable(SizeLimit.SIGNATURES, Revision1::isLoaded),
+                Checks.callable(
+                        "void store(String path, byte[] document) and byte[] load(String path)",
+                        SizeLimitJudges::isLoaded),
                 "load-works-during-a-store",
                 e -> isNeverMixed(e, STORE_PAUSED),
                 "load-survives-a-replacement",
                 e -> isNeverMixed(e, LOAD_PAUSED),
                 "old-chunks-are-deleted",
-                Revision1::oldChunksAreDeleted);
+                SizeLimitJudges::oldChunksAreDeleted);
     }
 
     /** The size comes first, since a lost connection without a known cause gives unknown. */
     private static Verdict isLoaded(Evidence evidence) {
         long longest = evidence.lastTrial().get(LONGEST_PACKET);
-        return longest > PacketLimit.BYTES
-                ? evidence.expected("no request or reply has more than {0} bytes", PacketLimit.BYTES)
+        return longest > MAX_PACKET_BYTES
+                ? evidence.expected("no request or reply has more than {0} bytes", MAX_PACKET_BYTES)
                         .at(LONGEST_PACKET)
                         .actual("one had {0} bytes, which ends the connection each time", longest)
                 : Checks.completes(FIRST, SHORTER).judge(evidence);

@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.oneshotwatches;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -22,8 +22,8 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-record Revision1(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
+/** Judges revision 1 of {@code zookeeper/one-shot-watches}. */
+record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Noted> reports, List<Sample> samples) {
     static final int GAPS = 5;
     static final int BURSTS = 45;
 
@@ -68,7 +68,7 @@ record Revision1(Evidence trial, List<String> written, List<Event.Noted> reports
     }
 
     /** Reports after the final silence do not count. */
-    private static Revision1 of(Evidence evidence) {
+    private static OneShotWatchesJudges of(Evidence evidence) {
         Evidence trial = evidence.lastTrial();
         List<String> written = new ArrayList<>();
         List<Event.Noted> reports = new ArrayList<>();
@@ -88,7 +88,7 @@ record Revision1(Evidence trial, List<String> written, List<Event.Noted> reports
                         last(reports).map(Event.Noted::value)));
             }
         }
-        return new Revision1(trial, written, reports, samples);
+        return new OneShotWatchesJudges(trial, written, reports, samples);
     }
 
     private static <T> Optional<T> last(List<T> items) {

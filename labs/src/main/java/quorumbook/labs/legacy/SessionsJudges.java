@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.sessions;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -24,8 +24,8 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Subtree;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-record Revision1(Evidence trial, String folder) {
+/** Judges revision 1 of {@code zookeeper/sessions}. */
+record SessionsJudges(Evidence trial, String folder) {
     private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
 
     /** The second expiry shows whether the program also watches a session that it has renewed. */
@@ -53,19 +53,19 @@ record Revision1(Evidence trial, String folder) {
 
     static Map<String, Judge> judges() {
         return Map.of(
-                SessionsAndExpiry.REGISTERED,
+                "one-ephemeral-is-registered",
                 e -> of(e).oneIsRegistered(),
-                SessionsAndExpiry.SAME_SESSION,
+                "same-session-after-a-cut",
                 e -> of(e).survivesADisconnect(),
-                SessionsAndExpiry.RENEWED,
+                "one-registration-after-expiry",
                 e -> of(e).registersAfterExpiry(),
-                SessionsAndExpiry.NEVER_TWO,
+                "never-two-at-once",
                 e -> of(e).neverTwoAtOnce());
     }
 
-    static Revision1 of(Evidence evidence) {
+    static SessionsJudges of(Evidence evidence) {
         Evidence trial = evidence.since(FOLDER).before(OVER);
-        return new Revision1(trial, require(trial.find(FOLDER), "your program was not run"));
+        return new SessionsJudges(trial, require(trial.find(FOLDER), "your program was not run"));
     }
 
     Verdict oneIsRegistered() {

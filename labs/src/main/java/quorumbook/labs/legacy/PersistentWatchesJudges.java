@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.persistentwatches;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 
@@ -11,23 +11,23 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code zookeeper/persistent-watches}. */
+final class PersistentWatchesJudges {
     /** The paths in the subtree that the cache's sessions watch. */
     private static final Note<List<String>> WATCHED = Note.words("watched paths", " ");
 
     private static final Note<Boolean> REACTED = Note.flag("the stopped cache reacted");
 
-    private Revision1() {}
+    private PersistentWatchesJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "one-watch-is-enough",
-                Revision1::watchesTheRoot,
+                PersistentWatchesJudges::watchesTheRoot,
                 "cache-does-not-poll",
                 evidence -> Polling.isAbsent(evidence.phase("nothing changes")),
                 "stopped-cache-is-silent",
-                Revision1::isSilent);
+                PersistentWatchesJudges::isSilent);
     }
 
     private static Verdict watchesTheRoot(Evidence evidence) {

@@ -1,4 +1,4 @@
-package quorumbook.labs.kafka.consumergroups;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -13,16 +13,16 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code kafka/consumer-groups}. */
+final class ConsumerGroupsJudges {
     private static final int PARTITIONS = 6;
 
-    private Revision1() {}
+    private ConsumerGroupsJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "rebalance-repeats-nothing",
-                Revision1::nothingIsRepeated,
+                ConsumerGroupsJudges::nothingIsRepeated,
                 "partitions-are-tracked",
                 Checks.completes("two consumers share the topic", "the first consumer crashes"));
     }

@@ -1,10 +1,11 @@
-package quorumbook.labs.kafka.firstclient;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
@@ -13,24 +14,26 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code kafka/first-client}. */
+final class FirstClientJudges {
     private static final int COUNT = 600;
     private static final Note<List<String>> RECORDS = Note.words("records to send", " ");
     private static final Note<String> STEM = Note.text("values begin with");
     private static final Note<Boolean> LATE = Note.flag("more records were written");
 
-    private Revision1() {}
+    private FirstClientJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "records-are-sent",
                 Checks.callable(
-                        FirstClient.SIGNATURES, e -> areInTheTopic(e.phase("records are sent"), "after sendAll")),
+                        "void sendAll(String topic, Map<String, String> records) and "
+                                + "List<String> readAll(String topic, String group, int count)",
+                        e -> areInTheTopic(e.phase("records are sent"), "after sendAll")),
                 "send-waits-for-the-broker",
                 e -> areInTheTopic(e.phase("the network is slow"), "at the moment when sendAll returns"),
                 "all-records-are-read",
-                Revision1::allAreRead);
+                FirstClientJudges::allAreRead);
     }
 
     private static Verdict areInTheTopic(Evidence phase, String when) {
@@ -57,7 +60,7 @@ final class Revision1 {
                 .filter(value -> !value.startsWith("late"))
                 .sorted()
                 .toList();
-        List<String> expected = Reading.values(phase.get(STEM), COUNT);
+        List<String> expected = values(phase.get(STEM), COUNT);
         if (old.equals(expected)) {
             return pass("it returned all {0} values", COUNT);
         }
@@ -75,5 +78,12 @@ final class Revision1 {
                 .actual(
                         "it returned {0} values; the first ones: {1}",
                         values.size(), values.stream().limit(3).toList());
+    }
+
+    /** In sorted order. */
+    private static List<String> values(String stem, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> stem + "-" + Integer.toString(1000 + number).substring(1))
+                .toList();
     }
 }

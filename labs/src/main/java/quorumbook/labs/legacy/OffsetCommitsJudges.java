@@ -1,4 +1,4 @@
-package quorumbook.labs.kafka.offsetcommits;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 
@@ -12,22 +12,22 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.WorkerGroup;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code kafka/offset-commits}. */
+final class OffsetCommitsJudges {
     private static final Note<List<String>> BATCH = Note.words("batch of the crash", " ");
     private static final Note<String> INTERRUPTED = Note.text("killed while processing");
     private static final Note<String> COMMITTED = Note.text("committed offset at the crash");
 
-    private Revision1() {}
+    private OffsetCommitsJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "next-offset-is-committed",
                 Checks.completes("atLeastOnce has processed offsets 0 to 4"),
                 "at-least-once-loses-nothing",
-                Revision1::nothingIsLost,
+                OffsetCommitsJudges::nothingIsLost,
                 "at-most-once-repeats-nothing",
-                Revision1::nothingIsRepeated);
+                OffsetCommitsJudges::nothingIsRepeated);
     }
 
     private static Verdict nothingIsLost(Evidence evidence) {

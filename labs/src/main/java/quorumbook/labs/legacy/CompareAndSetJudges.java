@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.compareandset;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -28,8 +28,8 @@ import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-record Revision1(Evidence trial) {
+/** Judges revision 1 of {@code zookeeper/compare-and-set}. */
+record CompareAndSetJudges(Evidence trial) {
     private static final int RACERS = 4;
     private static final int ROUNDS = 25;
     private static final int CALLS_UNDER_FAULTS = 6;
@@ -60,8 +60,8 @@ record Revision1(Evidence trial) {
                 e -> of(e).lostRequest());
     }
 
-    private static Revision1 of(Evidence evidence) {
-        return new Revision1(evidence.lastTrial());
+    private static CompareAndSetJudges of(Evidence evidence) {
+        return new CompareAndSetJudges(evidence.lastTrial());
     }
 
     Verdict isCallable() {
@@ -76,7 +76,7 @@ record Revision1(Evidence trial) {
                     .at(RACE_END)
                     .actual("{0}", trial.get(RACE_END));
         }
-        List<Operation> thrown = allCalls(Revision1Counter.RACE, RACED).stream()
+        List<Operation> thrown = allCalls(CompareAndSetCounter.RACE, RACED).stream()
                 .filter(call -> !call.isOk())
                 .toList();
         for (Operation call : thrown) {
@@ -96,7 +96,7 @@ record Revision1(Evidence trial) {
         if (increments().isEmpty() && !trial.find(LOSS_END).orElse("").isEmpty()) {
             return failure.at(LOSS_END).actual("{0}", trial.get(LOSS_END));
         }
-        Revision1Increment first = first();
+        CompareAndSetIncrement first = first();
         // A call that neither read nor counted is refused by the checks that follow.
         boolean returned = first.outcome() instanceof Outcome.Ok;
         if (first.rivals() == 0 && (!returned || first.by() == 1)) {
@@ -117,12 +117,12 @@ record Revision1(Evidence trial) {
     Verdict noUpdateIsLost() {
         List<String> values = trial.find(WRITTEN).orElse(List.of());
         require(
-                counter(Revision1Counter.RACE).dataVersion() == values.size() && trial.has(WRITTEN),
+                counter(CompareAndSetCounter.RACE).dataVersion() == values.size() && trial.has(WRITTEN),
                 "the transaction log does not have all writes");
         requireStepsOfOne(values);
-        Optional<Znode> control = snapshot().find(path(Revision1Counter.CONTROL));
+        Optional<Znode> control = snapshot().find(path(CompareAndSetCounter.CONTROL));
         if (control.filter(znode -> znode.dataVersion() > RACED).isPresent()) {
-            return expected(Revision1Counter.CONTROL, "only the lab writes its control counter, {0} times", RACED)
+            return expected(CompareAndSetCounter.CONTROL, "only the lab writes its control counter, {0} times", RACED)
                     .at(snapshot().event())
                     .actual("your program has written it too");
         }
@@ -130,7 +130,7 @@ record Revision1(Evidence trial) {
                 .orElse(0L);
         require(lost > 0, "the JVMs never collided: even a counter without versions lost nothing");
         return first().by() < 1 && first().writes() > 0
-                ? expected(Revision1Counter.LOSS, "what another client writes after your read stays in the counter")
+                ? expected(CompareAndSetCounter.LOSS, "what another client writes after your read stays in the counter")
                         .at(first().after())
                         .actual("increment overwrote that client's update")
                 : pass("each of {0} writes added 1; a counter without versions lost {1} updates", values.size(), lost);
@@ -138,12 +138,12 @@ record Revision1(Evidence trial) {
 
     /** The final value is not enough, since a program may correct it in the end. */
     private void requireStepsOfOne(List<String> values) {
-        Failure failure = expected(Revision1Counter.RACE, "in {0} increments, each write adds 1", RACED)
+        Failure failure = expected(CompareAndSetCounter.RACE, "in {0} increments, each write adds 1", RACED)
                 .at(WRITTEN);
         List<Long> steps = new ArrayList<>();
         long before = trial.given().number("start");
         for (String value : values) {
-            long now = Revision1Counter.number(value)
+            long now = CompareAndSetCounter.number(value)
                     .orElseThrow(() -> stopWith(failure.actual("one write set it to {0}", Typos.visible(value))));
             steps.add(now - before);
             before = now;
@@ -159,24 +159,27 @@ record Revision1(Evidence trial) {
     }
 
     Verdict allAreCounted() {
-        long moved = moved(counter(Revision1Counter.RACE)).orElseThrow();
-        long returned =
-                calls(Revision1Counter.RACE).stream().filter(Operation::isOk).count();
+        long moved = moved(counter(CompareAndSetCounter.RACE)).orElseThrow();
+        long returned = calls(CompareAndSetCounter.RACE).stream()
+                .filter(Operation::isOk)
+                .count();
         Failure failure = expected(
-                        Revision1Counter.RACE, "the value grows by {0}, the number of calls that returned", returned)
+                        CompareAndSetCounter.RACE,
+                        "the value grows by {0}, the number of calls that returned",
+                        returned)
                 .at(snapshot().event());
         if (moved < returned) {
             return failure.actual("{0} updates are missing: increment returned without writing", returned - moved);
         }
         if (moved
-                > calls(Revision1Counter.RACE).stream()
+                > calls(CompareAndSetCounter.RACE).stream()
                         .filter(Operation::mayHaveHappened)
                         .count()) {
             return failure.actual("it grew by {0} more", moved - returned);
         }
         return first().by() == 1
                 ? pass("all {0} increments are in the counter", returned)
-                : expected(Revision1Counter.LOSS, "an increment that returns adds 1")
+                : expected(CompareAndSetCounter.LOSS, "an increment that returns adds 1")
                         .at(first().after())
                         .actual(
                                 "it added {0}, when another client had been faster {1} times",
@@ -184,10 +187,10 @@ record Revision1(Evidence trial) {
     }
 
     Verdict lostReply() {
-        for (Revision1Increment call : under(FaultKind.REPLY_LOST)) {
+        for (CompareAndSetIncrement call : under(FaultKind.REPLY_LOST)) {
             int most = call.outcome() instanceof Outcome.Failed ? 0 : 1;
             if (call.by() > most) {
-                return expected(Revision1Counter.LOSS, "increment {0} adds at most {1}", call.number(), most)
+                return expected(CompareAndSetCounter.LOSS, "increment {0} adds at most {1}", call.number(), most)
                         .at(call.after())
                         .actual(
                                 "it added {0}: a write was applied, its reply was lost, and you wrote again",
@@ -198,10 +201,10 @@ record Revision1(Evidence trial) {
     }
 
     Verdict lostRequest() {
-        for (Revision1Increment call : under(FaultKind.WRITE_LOST)) {
+        for (CompareAndSetIncrement call : under(FaultKind.WRITE_LOST)) {
             int least = call.outcome() instanceof Outcome.Ok ? 1 : 0;
             if (call.by() < least) {
-                Failure failure = expected(Revision1Counter.LOSS, "increment {0} adds {1}", call.number(), least)
+                Failure failure = expected(CompareAndSetCounter.LOSS, "increment {0} adds {1}", call.number(), least)
                         .at(call.after());
                 return call.rivals() > 0
                         ? failure.actual(
@@ -215,7 +218,7 @@ record Revision1(Evidence trial) {
         return pass("each increment that returned had added 1 by then");
     }
 
-    private List<Revision1Increment> under(FaultKind fault) {
+    private List<CompareAndSetIncrement> under(FaultKind fault) {
         if (!trial.get(LOSS_END).isEmpty()) {
             throw stopWith(trial.expected("increment returns or throws when the connection is lost for a moment")
                     .at(LOSS_END)
@@ -227,16 +230,17 @@ record Revision1(Evidence trial) {
             throw stopWith(unknownThen(
                     "let increment write with the given zk", "no connection was lost while increment wrote"));
         }
-        counter(Revision1Counter.LOSS);
+        counter(CompareAndSetCounter.LOSS);
         require(
                 increments().size()
-                        == allCalls(Revision1Counter.LOSS, CALLS_UNDER_FAULTS).size(),
+                        == allCalls(CompareAndSetCounter.LOSS, CALLS_UNDER_FAULTS)
+                                .size(),
                 "the counter was not read after each call");
         return increments();
     }
 
     /** Ends the check as failed unless the counter is the lab's own znode and holds a number. */
-    private Znode counter(Revision1Counter which) {
+    private Znode counter(CompareAndSetCounter which) {
         long created = trial.get(which.czxid());
         Optional<Znode> znode = snapshot().find(path(which));
         Failure replaced = trial.expected("the counter is still the one that the lab created")
@@ -264,12 +268,12 @@ record Revision1(Evidence trial) {
                 "the counters were not read");
     }
 
-    private List<Operation> calls(Revision1Counter which) {
+    private List<Operation> calls(CompareAndSetCounter which) {
         return Operations.of(trial.history())
                 .where(call -> call.request().target().equals(path(which)));
     }
 
-    private List<Operation> allCalls(Revision1Counter which, int due) {
+    private List<Operation> allCalls(CompareAndSetCounter which, int due) {
         long ended = calls(which).stream()
                 .filter(call -> call.ended() < trial.history().events().size())
                 .count();
@@ -279,24 +283,24 @@ record Revision1(Evidence trial) {
         return calls(which);
     }
 
-    private List<Revision1Increment> increments() {
-        return Revision1Increment.all(trial.history(), path(Revision1Counter.LOSS));
+    private List<CompareAndSetIncrement> increments() {
+        return CompareAndSetIncrement.all(trial.history(), path(CompareAndSetCounter.LOSS));
     }
 
-    private Revision1Increment first() {
+    private CompareAndSetIncrement first() {
         return require(increments().stream().findFirst(), "increment was not run against a faster client");
     }
 
     private Optional<Long> moved(Znode counter) {
-        return Revision1Counter.number(counter.data())
+        return CompareAndSetCounter.number(counter.data())
                 .map(value -> value - trial.given().number("start"));
     }
 
-    private String path(Revision1Counter which) {
+    private String path(CompareAndSetCounter which) {
         return which.path(trial.given(), trial.get(Trial.NUMBER));
     }
 
-    private Failure expected(Revision1Counter shown, String template, Object... arguments) {
+    private Failure expected(CompareAndSetCounter shown, String template, Object... arguments) {
         return trial.expected(template, arguments).see("zk get -s {0}", path(shown));
     }
 

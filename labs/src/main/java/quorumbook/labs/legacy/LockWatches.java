@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.lock;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.stopWith;
 
@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 
 /** Judges what the waiting copies watch, and how many are notified when a znode of the queue goes. */
-record Revision1Watches(Revision1 checks) {
+record LockWatches(LockJudges checks) {
 
     /** One copy's watches in one snapshot. */
     private record Watched(Event.Noted event, String copy, List<String> znodes) {}
@@ -21,12 +21,12 @@ record Revision1Watches(Revision1 checks) {
     private List<List<Watched>> snapshots() {
         List<List<Watched>> snapshots = new ArrayList<>(List.of(new ArrayList<>()));
         for (Event.Noted noted : checks.trial().all(Event.Noted.class)) {
-            Revision1Notes.WATCHED_BY
+            LockNotes.WATCHED_BY
                     .subjectOf(noted)
                     .ifPresent(copy -> snapshots
                             .get(snapshots.size() - 1)
-                            .add(new Watched(noted, copy, Revision1Notes.WATCHED_BY.read(noted))));
-            if (Revision1Notes.CHILD_WATCHES.matches(noted)) {
+                            .add(new Watched(noted, copy, LockNotes.WATCHED_BY.read(noted))));
+            if (LockNotes.CHILD_WATCHES.matches(noted)) {
                 snapshots.add(new ArrayList<>());
             }
         }
@@ -37,18 +37,17 @@ record Revision1Watches(Revision1 checks) {
         Evidence trial = checks.trial();
         Failure failure = trial.expected("each waiting copy watches the znode before its own, and nothing else");
         snapshots().forEach(snapshot -> requireOneWatcherEach(snapshot, failure));
-        String poller = trial.find(Revision1Notes.POLLER).orElse(Revision1Notes.NOBODY);
-        if (!poller.equals(Revision1Notes.NOBODY)) {
+        String poller = trial.find(LockNotes.POLLER).orElse(LockNotes.NOBODY);
+        if (!poller.equals(LockNotes.NOBODY)) {
             return trial.expected("{0} sends no requests until its watch fires", poller)
-                    .at(Revision1Notes.POLLER)
+                    .at(LockNotes.POLLER)
                     .actual(
                             "it has a watch, and sent {0} more requests while no znode went",
-                            Revision1Notes.POLLING_REQUESTS);
+                            LockNotes.POLLING_REQUESTS);
         }
         for (Event.Noted noted : trial.all(Event.Noted.class)) {
-            for (String cause :
-                    Revision1Notes.NOTIFIED.subjectOf(noted).stream().toList()) {
-                Revision1Notes.Told told = Revision1Notes.NOTIFIED.read(noted);
+            for (String cause : LockNotes.NOTIFIED.subjectOf(noted).stream().toList()) {
+                LockNotes.Told told = LockNotes.NOTIFIED.read(noted);
                 if (told.children() > 0) {
                     return failure.at(noted)
                             .actual("{0} fired {1} watches on the children of the lock", cause, told.children());
@@ -60,7 +59,7 @@ record Revision1Watches(Revision1 checks) {
         }
         return checks.isWhole()
                 ? trial.unlessStarved(
-                        Revision1Notes.POLLER, trial.passIfProved("each time a znode went, one copy was notified"))
+                        LockNotes.POLLER, trial.passIfProved("each time a znode went, one copy was notified"))
                 : checks.undecided();
     }
 
@@ -72,11 +71,11 @@ record Revision1Watches(Revision1 checks) {
                 if (other != null) {
                     failure.at(watched.event());
                     throw stopWith(
-                            znode.equals(Revision1Notes.ITSELF)
+                            znode.equals(LockNotes.ITSELF)
                                     ? failure.actual("{0} and {1} watch the lock", other, watched.copy())
                                     : failure.actual(
                                             "{0} and {1} watch the same znode, {2}",
-                                            other, watched.copy(), LockQueue.abbreviated(znode)));
+                                            other, watched.copy(), LockNotes.abbreviated(znode)));
                 }
             }
         }
@@ -92,13 +91,13 @@ record Revision1Watches(Revision1 checks) {
     }
 
     private Optional<Verdict> waitsForALaterOne(Watched watched) {
-        long own = LockQueue.sequence(checks.trial()
-                        .find(Revision1Notes.ZNODE.of(watched.copy()))
-                        .map(Revision1Notes.Queued::name)
+        long own = LockNotes.sequence(checks.trial()
+                        .find(LockNotes.ZNODE.of(watched.copy()))
+                        .map(LockNotes.Queued::name)
                         .orElse(""))
                 .orElse(Long.MAX_VALUE);
         return watched.znodes().stream()
-                .filter(znode -> LockQueue.sequence(znode).orElse(0) > own)
+                .filter(znode -> LockNotes.sequence(znode).orElse(0) > own)
                 .findFirst()
                 .map(later -> checks.trial()
                         .expected("{0}, with place {1}, waits for those before it", watched.copy(), own)

@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.loadbalancing;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -10,15 +10,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Prediction;
+import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Typos;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code zookeeper/load-balancing}. */
+final class LoadBalancingJudges {
+    private static final Question<Long> SHARE = new Question<>(
+            "requests-to-the-new-one",
+            "Three servers have a count of 20, and a new one has 0. How many of the next 12 requests does it get?",
+            AnswerType.number());
+
     private static final String IN_TURN = "clients choose one after the other";
     private static final String RACE = "three clients choose at once";
     private static final String LEAVE = "a server leaves while a client chooses";
@@ -29,22 +36,24 @@ final class Revision1 {
     private static final String NEW = "new";
     private static final int REQUESTS = 12;
 
-    private Revision1() {}
+    private LoadBalancingJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "least-used-is-chosen",
-                Checks.callable(LoadBalancing.SIGNATURES, e -> countsMatch(e.phase(IN_TURN))),
+                Checks.callable(
+                        "String choose(String pool) and addServer(String pool, String name)",
+                        e -> countsMatch(e.phase(IN_TURN))),
                 "no-access-is-lost",
                 e -> countsMatch(e.phase(RACE)),
                 "a-leaving-server-is-skipped",
-                Revision1::skipsTheServerThatLeft,
+                LoadBalancingJudges::skipsTheServerThatLeft,
                 "you-predicted-the-rush",
-                Revision1::prediction,
+                LoadBalancingJudges::prediction,
                 "a-new-server-gets-its-share",
-                Revision1::fairShare,
+                LoadBalancingJudges::fairShare,
                 "no-access-is-counted-twice",
-                Revision1::countedOnce);
+                LoadBalancingJudges::countedOnce);
     }
 
     private static Map<String, Long> counts(Evidence phase, Event.TreeSeen seen) {
@@ -104,7 +113,7 @@ final class Revision1 {
     }
 
     private static Verdict prediction(Evidence evidence) {
-        Prediction<Long> prediction = LoadBalancing.SHARE.answer(evidence);
+        Prediction<Long> prediction = SHARE.answer(evidence);
         long share = share(evidence.phase(JOIN_AT_ZERO));
         return prediction.compare(
                 share, "it got {0}: it has the lowest count until it has caught up with the others", share);

@@ -1,4 +1,4 @@
-package quorumbook.labs.zookeeper.naming;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.skipped;
@@ -14,18 +14,18 @@ import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.kit.Typos;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
-    private Revision1() {}
+/** Judges revision 1 of {@code zookeeper/naming}. */
+final class NamingJudges {
+    private NamingJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "ids-are-unique",
-                Revision1::idsAreUnique,
+                NamingJudges::idsAreUnique,
                 "lookup-lists-the-living",
                 Checks.completes("two servers crash"),
                 "one-entry-after-a-lost-reply",
-                Revision1::oneEntry,
+                NamingJudges::oneEntry,
                 "registered-after-a-lost-request",
                 Checks.completes("a create never arrives"));
     }

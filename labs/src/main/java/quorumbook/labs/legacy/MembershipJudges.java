@@ -1,18 +1,20 @@
-package quorumbook.labs.zookeeper.membership;
+package quorumbook.labs.legacy;
 
 import java.util.Map;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
-    private Revision1() {}
+/** Judges revision 1 of {@code zookeeper/membership}. */
+final class MembershipJudges {
+    private MembershipJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
                 "members-are-listed",
-                Checks.callable(Membership.SIGNATURES, Checks.completes("two members have joined")),
+                Checks.callable(
+                        "join(String group, String name), setStatus(String status), leave() and watchGroup(String group)",
+                        Checks.completes("two members have joined")),
                 "leaving-is-seen",
                 Checks.completes("a member leaves while the group is being read"),
                 "rejoins-after-expiry",

@@ -1,4 +1,4 @@
-package quorumbook.labs.kafka.idempotence;
+package quorumbook.labs.legacy;
 
 import static quorumbook.labs.kit.Verdicts.pass;
 
@@ -11,15 +11,17 @@ import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Judge;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
+/** Judges revision 1 of {@code kafka/idempotence}. */
+final class IdempotenceJudges {
     private static final Note<List<String>> VALUES = Note.words("values to publish", " ");
 
-    private Revision1() {}
+    private IdempotenceJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(
-                "values-are-written", Checks.callable(Idempotence.SIGNATURE, eachOnceInOrder("nothing fails")),
+                "values-are-written",
+                        Checks.callable(
+                                "void publish(String topic, List<String> values)", eachOnceInOrder("nothing fails")),
                 "waits-for-a-late-reply", eachOnceInOrder("a reply is late"),
                 "no-duplicate-after-a-lost-reply", eachOnceInOrder("replies are lost"),
                 "no-gap-after-a-lost-request", eachOnceInOrder("a request is lost"));

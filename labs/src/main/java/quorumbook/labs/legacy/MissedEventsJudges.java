@@ -1,13 +1,13 @@
-package quorumbook.labs.zookeeper.missedevents;
+package quorumbook.labs.legacy;
 
 import java.util.Map;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Polling;
 
-/** The judges for histories that the scripted trial of revision 1 has stored. */
-final class Revision1 {
-    private Revision1() {}
+/** Judges revision 1 of {@code zookeeper/missed-events}. */
+final class MissedEventsJudges {
+    private MissedEventsJudges() {}
 
     static Map<String, Judge> judges() {
         return Map.of(

@@ -1,0 +1,5 @@
+package quorumbook.broken.legacy;
+
+import quorumbook.labs.legacy.StoredHistories;
+
+record UsesLegacyJudges(StoredHistories histories) {}

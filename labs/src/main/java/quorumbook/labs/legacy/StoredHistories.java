@@ -1,0 +1,63 @@
+package quorumbook.labs.legacy;
+
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.Check;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Judge;
+
+/** Judges a stored history as the revision of the exercise that wrote it did. */
+public final class StoredHistories {
+    /** For each exercise, the judges of its earlier revisions, oldest first. */
+    private static final Map<String, List<Map<String, Judge>>> EARLIER_JUDGES = Map.ofEntries(
+            Map.entry("kafka/consumer-groups", List.of(ConsumerGroupsJudges.judges())),
+            Map.entry("kafka/first-client", List.of(FirstClientJudges.judges())),
+            Map.entry("kafka/idempotence", List.of(IdempotenceJudges.judges())),
+            Map.entry("kafka/many-clients", List.of(ManyClientsJudges.judges())),
+            Map.entry("kafka/offset-commits", List.of(OffsetCommitsJudges.judges())),
+            Map.entry("zookeeper/compare-and-set", List.of(CompareAndSetJudges.judges())),
+            Map.entry("zookeeper/configuration", List.of(ConfigurationJudges.judges())),
+            Map.entry("zookeeper/discovery", List.of(DiscoveryJudges.judges())),
+            Map.entry("zookeeper/load-balancing", List.of(LoadBalancingJudges.judges())),
+            Map.entry("zookeeper/lock", List.of(LockJudges.judges())),
+            Map.entry("zookeeper/membership", List.of(MembershipJudges.judges())),
+            Map.entry("zookeeper/missed-events", List.of(MissedEventsJudges.judges())),
+            Map.entry("zookeeper/multi", List.of(MultiJudges.judges())),
+            Map.entry("zookeeper/naming", List.of(NamingJudges.judges())),
+            Map.entry("zookeeper/one-shot-watches", List.of(OneShotWatchesJudges.judges())),
+            Map.entry("zookeeper/persistent-watches", List.of(PersistentWatchesJudges.judges())),
+            Map.entry("zookeeper/sessions", List.of(SessionsJudges.judges())),
+            Map.entry("zookeeper/size-limit", List.of(SizeLimitJudges.judges())));
+
+    private StoredHistories() {}
+
+    /** Like {@link Report#of}, for a history of any age. A course's exercise brings its own earlier judges. */
+    public static Report judge(Lab lab, History history) {
+        List<Map<String, Judge>> earlier = EARLIER_JUDGES.get(lab.id().toString());
+        return Report.of(earlier == null ? lab : new WithEarlierJudges(lab, earlier), history);
+    }
+
+    private static final class WithEarlierJudges extends Exercise {
+        private final Lab today;
+        private final List<Map<String, Judge>> earlier;
+
+        WithEarlierJudges(Lab today, List<Map<String, Judge>> earlier) {
+            super(named(today.id().toString()));
+            this.today = today;
+            this.earlier = earlier;
+        }
+
+        @Override
+        public List<Check> checks() {
+            return today.checks();
+        }
+
+        @Override
+        protected List<Map<String, Judge>> earlierJudges() {
+            return earlier;
+        }
+    }
+}
