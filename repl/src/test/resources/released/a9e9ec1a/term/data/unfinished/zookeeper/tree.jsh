@@ -1,0 +1,2 @@
+zk create $root/$stock
+zk deleteall $root/$old
