@@ -1,0 +1,82 @@
+package quorumbook.labs.linearizability;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Calls are linearizable if each can take effect at one moment between its start and its end, with the results that they had. */
+public final class Linearizability {
+    private static final Duration FIRST_TURN = Duration.ofMillis(50);
+
+    private Linearizability() {}
+
+    /**
+     * A few calls that have no order, whether or not each of the other calls took effect.
+     *
+     * @param wrong the one that ended last; its result is the first that is impossible
+     * @param contradicts the others; empty if no order of any calls gives that result
+     * @param source the call after which that result was right for the last time, such as the write whose value a stale read returns
+     */
+    public record Violation<I, O>(
+            Operation<I, O> wrong, List<Operation<I, O>> contradicts, Optional<Operation<I, O>> source) {
+        public Violation {
+            contradicts = List.copyOf(contradicts);
+        }
+
+        /** All of these calls, by their start. */
+        public List<Operation<I, O>> calls() {
+            return Stream.of(source.stream(), contradicts.stream(), Stream.of(wrong))
+                    .flatMap(calls -> calls)
+                    .distinct()
+                    .sorted(Comparator.comparingLong(Operation::start))
+                    .toList();
+        }
+    }
+
+    /**
+     * Returns nothing if the calls are linearizable.
+     *
+     * @throws TimeoutException if that was not decided within the timeout, or within the search's memory limit
+     */
+    public static <S, I, O> Optional<Violation<I, O>> check(
+            SequentialModel<S, I, O> model, List<Operation<I, O>> calls, Duration timeout) throws TimeoutException {
+        BooleanSupplier isLate = after(timeout);
+        Deque<List<Operation<I, O>>> undecided = new ArrayDeque<>(calls.stream()
+                .sorted(Comparator.comparingLong(Operation::start))
+                .collect(
+                        Collectors.groupingBy(call -> model.key(call.input()), LinkedHashMap::new, Collectors.toList()))
+                .values());
+        // The keys take turns, so that a hard one does not hide the plain violation of another.
+        for (Duration turn = FIRST_TURN; !undecided.isEmpty(); turn = turn.multipliedBy(4)) {
+            for (int keys = undecided.size(); keys > 0; keys--) {
+                List<Operation<I, O>> ofKey = undecided.removeFirst();
+                BooleanSupplier isOver = after(undecided.isEmpty() ? timeout : turn);
+                try {
+                    if (OrderSearch.find(model, ofKey, () -> isOver.getAsBoolean() || isLate.getAsBoolean())
+                            .isEmpty()) {
+                        return Optional.of(Shrinker.shrink(model, ofKey, isLate));
+                    }
+                } catch (TimeoutException e) {
+                    if (isLate.getAsBoolean() || undecided.isEmpty() || turn.compareTo(timeout) > 0) {
+                        throw e;
+                    }
+                    undecided.addLast(ofKey);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static BooleanSupplier after(Duration time) {
+        long began = System.nanoTime();
+        return () -> System.nanoTime() - began >= time.toNanos();
+    }
+}
