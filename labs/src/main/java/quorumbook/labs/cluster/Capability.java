@@ -12,5 +12,7 @@ public enum Capability {
     CUT_ZOOKEEPER_LINK,
     CUT_KAFKA_LINK,
     /** Let what two ZooKeeper servers tell each other arrive late. */
-    DELAY_ZOOKEEPER_LINK
+    DELAY_ZOOKEEPER_LINK,
+    /** Freeze the learner's program. No backend lists it, because it depends on where the program runs, not the servers. */
+    PAUSE_PROGRAM
 }

@@ -21,13 +21,14 @@ public final class Demands {
     private Demands() {}
 
     /**
-     * Why the exercise cannot be done here, if it cannot: a sentence with what to do.
+     * Why the servers cannot do what the exercise needs, if they cannot: a sentence with what to do.
      *
      * @param runtime the backend's name, for the sentence
      */
     public static Optional<String> refusal(Set<Capability> needed, String runtime, Set<Capability> able) {
         Set<Capability> missing = new TreeSet<>(needed);
         missing.removeAll(able);
+        missing.remove(Capability.PAUSE_PROGRAM);
         if (missing.isEmpty()) {
             return Optional.empty();
         }
@@ -36,5 +37,17 @@ public final class Demands {
         return Optional.of(Texts.of(
                 "This exercise has to {0}, which the runtime '{1}' cannot do here. Try --runtime {2}.",
                 acts, runtime, other));
+    }
+
+    /**
+     * The same for the learner's program, if it runs as a process of this machine. Windows has no SIGSTOP.
+     *
+     * @param system the value of {@code os.name}
+     */
+    public static Optional<String> refusalWithoutSandbox(Set<Capability> needed, String system) {
+        return needed.contains(Capability.PAUSE_PROGRAM) && system.startsWith("Windows")
+                ? Optional.of(Texts.of(
+                        "This exercise has to pause your program, which Windows cannot do. Run Quorumbook in WSL 2."))
+                : Optional.empty();
     }
 }

@@ -334,7 +334,7 @@ public final class Worker implements AutoCloseable {
         return proxy.expiry(session);
     }
 
-    /** Freezes the JVM with SIGSTOP, as a long garbage collection would. The exercise must demand {@code Capability.PAUSE}. */
+    /** Freezes the JVM with SIGSTOP, as a long garbage collection would. The exercise must demand {@code Capability.PAUSE_PROGRAM}. */
     public void pause() throws InterruptedException {
         program.orElseThrow().pause();
     }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.zookeeper.leaderfencing.LeaderFencing;
 
 class DemandsTest {
     @Test
@@ -26,9 +27,23 @@ class DemandsTest {
                 .isEmpty();
     }
 
+    @Test
+    void aProgramCannotBePausedOnWindowsWhereverTheServersRun() {
+        Set<Capability> fencing = new LeaderFencing().demands();
+
+        assertThat(Demands.refusalWithoutSandbox(fencing, "Windows 11"))
+                .get()
+                .asString()
+                .contains("WSL 2");
+        assertThat(Demands.refusalWithoutSandbox(fencing, "Mac OS X")).isEmpty();
+        assertThat(Demands.refusalWithoutSandbox(Set.of(Capability.PAUSE), "Windows 11"))
+                .isEmpty();
+        assertThat(Demands.refusal(fencing, "processes", Set.of())).isEmpty();
+    }
+
     @ParameterizedTest
-    @EnumSource
-    void hasWordsForEveryCapability(Capability capability) {
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PAUSE_PROGRAM")
+    void hasWordsForEveryCapabilityOfServers(Capability capability) {
         assertThat(Demands.refusal(Set.of(capability), "containers", Set.of()))
                 .get()
                 .asString()

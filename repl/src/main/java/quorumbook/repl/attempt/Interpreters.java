@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
+import quorumbook.labs.fault.Demands;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Completeness;
@@ -114,6 +116,13 @@ public final class Interpreters implements AutoCloseable {
                 sandbox.ground()::trouble,
                 new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),
                 Optional.of(sandbox));
+    }
+
+    /** Why the learner's programs cannot be run here as the lab needs. A sandbox can be paused on every system. */
+    public Optional<String> refusal(Lab lab) {
+        return sandbox.isPresent()
+                ? Optional.empty()
+                : Demands.refusalWithoutSandbox(lab.demands(), System.getProperty("os.name"));
     }
 
     /** That a JVM did not start, a sentence: so the submission cannot be judged by what came of it. */

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.repl.i18n.AnswerWords;
@@ -117,6 +118,9 @@ public final class SessionHost implements AutoCloseable {
 
     private ClusterPreparation.Source source(AttemptSession session, boolean onNewServers) {
         return (lab, seed, progress) -> {
+            interpreters.refusal(lab).ifPresent(sentence -> {
+                throw new ClusterException(sentence);
+            });
             Clusters own = clusterSource.get();
             clusters = Optional.of(own);
             Attempt attempt = onNewServers ? own.beginFresh(lab, seed, progress) : own.begin(lab, seed, progress);

@@ -28,7 +28,7 @@ public final class LeaderFencing extends Exercise {
 
     public LeaderFencing() {
         super(named("zookeeper/leader-fencing")
-                .on(Ensemble.standalone(), Capability.PAUSE)
+                .on(Ensemble.standalone(), Capability.PAUSE_PROGRAM)
                 .given(draw -> draw.word("election", "/election-"))
                 .znode("$election", "")
                 .trial(3, trial -> new Terms(trial).run()));

@@ -124,7 +124,7 @@ public final class SubmissionRunner implements Runner {
             try {
                 attempt = Optional.of(prepare(session, laps));
             } catch (ClusterException e) {
-                return noServers(lab, e);
+                return noServers(lab, host, e);
             }
             TimedInputs inputs = new TimedInputs(
                     InputDispatcher.forSubmission(session),
@@ -158,8 +158,9 @@ public final class SubmissionRunner implements Runner {
         return attempt;
     }
 
-    private RunResult noServers(Lab lab, ClusterException failure) {
-        if (clusters.refusal(lab).isPresent()) {
+    private RunResult noServers(Lab lab, SessionHost host, ClusterException failure) {
+        if (clusters.refusal(lab).isPresent()
+                || host.interpreters().refusal(lab).isPresent()) {
             // This runtime cannot run this exercise. That is no outage, and must not stop the grading of others.
             throw failure;
         }
