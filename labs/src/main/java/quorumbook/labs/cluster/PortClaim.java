@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.IntPredicate;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -46,10 +47,15 @@ public final class PortClaim implements AutoCloseable {
 
     /** Claims a random port of {@link PortRange#ANY} that no program uses now. */
     public static PortClaim onFreePort(Random random) {
+        return onFreePort(random, PortClaim::canListen);
+    }
+
+    /** The same, with another test of whether a TCP port is free. */
+    public static PortClaim onFreePort(Random random, IntPredicate isFree) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             // Claimed first: the test below must not occupy a port on which another cluster's server is starting.
             Optional<PortClaim> claim = on(PortRange.ANY.draw(random));
-            if (claim.isPresent() && canListen(claim.get().port)) {
+            if (claim.isPresent() && isFree.test(claim.get().port)) {
                 return claim.get();
             }
             claim.ifPresent(PortClaim::close);

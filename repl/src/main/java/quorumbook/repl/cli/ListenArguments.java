@@ -44,8 +44,8 @@ final class ListenArguments {
         if (options.advertise().isEmpty() && kernel.contains("microsoft-standard")) {
             return """
                     Under WSL 2, %s on other machines cannot reach this address by default.
-                    Set networkingMode=mirrored in .wslconfig, or forward the port with
-                    netsh interface portproxy and give the Windows address with --advertise.
+                    Forward the port with netsh interface portproxy, and give the Windows
+                    address with --advertise.
                     """.formatted(clients);
         }
         List<String> addresses =

@@ -3,7 +3,10 @@ package quorumbook.repl.cli;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +20,7 @@ import quorumbook.repl.file.Places;
 final class Machine {
     private static final long ENOUGH_MEMORY = 2L << 30;
     private static final long ENOUGH_DISK = 1L << 30;
+    private static final int REFUSAL_MILLIS = 3_000;
 
     private Machine() {}
 
@@ -86,11 +90,9 @@ final class Machine {
 
     private static Finding ports() {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new Finding(
-                    Level.GOOD,
-                    "ports",
-                    "can be bound on " + probe.getInetAddress().getHostAddress(),
-                    "");
+            InetSocketAddress address = new InetSocketAddress(probe.getInetAddress(), probe.getLocalPort());
+            probe.close();
+            return closedPort(address);
         } catch (IOException e) {
             return new Finding(
                     Level.BAD,
@@ -98,6 +100,23 @@ final class Machine {
                     "none can be bound on the loopback address (" + e.getMessage() + ")",
                     "Allow programs of yours to listen on 127.0.0.1.");
         }
+    }
+
+    /** If a closed port does not refuse, every client waits for its timeout on each stopped server. */
+    static Finding closedPort(InetSocketAddress address) {
+        try (Socket client = new Socket()) {
+            client.connect(address, REFUSAL_MILLIS);
+        } catch (SocketTimeoutException e) {
+            return new Finding(
+                    Level.NOTE,
+                    "ports",
+                    "a closed port does not refuse connections, so clients wait for each stopped server",
+                    "Under WSL 2, remove networkingMode=mirrored from .wslconfig. Otherwise check your firewall.");
+        } catch (IOException e) {
+            // Refused, as it should be.
+        }
+        return new Finding(
+                Level.GOOD, "ports", "can be bound on " + address.getAddress().getHostAddress(), "");
     }
 
     private static Finding terminal() {

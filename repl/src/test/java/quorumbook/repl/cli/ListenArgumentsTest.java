@@ -13,7 +13,7 @@ class ListenArgumentsTest {
 
     @Test
     void underWslTheTeacherIsWarnedUntilAnAddressIsAdvertised() throws IOException {
-        assertThat(advice(WSL, Optional.empty())).contains("networkingMode=mirrored", "--advertise");
+        assertThat(advice(WSL, Optional.empty())).contains("netsh interface portproxy", "--advertise");
         assertThat(advice(WSL, Optional.of("teacher.example"))).isEmpty();
         assertThat(advice("6.1.0-28-amd64", Optional.empty())).doesNotContain("WSL");
     }

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -145,9 +146,14 @@ final class Launch {
         }
     }
 
-    private static boolean isPortTaken(DockerException e) {
-        String said = String.valueOf(e.getMessage());
-        return Stream.of("port is already allocated", "address already in use", "failed to bind host port")
+    /** The last text is Docker Desktop's, also for a port that Windows has reserved. */
+    static boolean isPortTaken(DockerException e) {
+        String said = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        return Stream.of(
+                        "port is already allocated",
+                        "address already in use",
+                        "failed to bind host port",
+                        "ports are not available")
                 .anyMatch(said::contains);
     }
 

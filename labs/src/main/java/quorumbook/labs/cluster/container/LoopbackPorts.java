@@ -1,11 +1,18 @@
 package quorumbook.labs.cluster.container;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortClaim;
@@ -13,6 +20,8 @@ import quorumbook.labs.cluster.StandardPort;
 
 /** Ports that were free a moment ago; while a node is down, a claim keeps other workbooks from its port. */
 final class LoopbackPorts implements AutoCloseable {
+    /** The local port, the remote address, and the state TCP_LISTEN. */
+    private static final Pattern LISTENING = Pattern.compile(":(\\p{XDigit}{4}) \\S+ 0A ");
 
     private final Map<NodeId, Integer> ports;
     private final List<PortClaim> claims;
@@ -24,17 +33,54 @@ final class LoopbackPorts implements AutoCloseable {
 
     /** Chooses a port for each node, and keeps other workbooks from them. */
     static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts) {
+        return choose(nodes, clientPorts, System.getProperty("os.version", ""));
+    }
+
+    static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts, String kernel) {
         Map<NodeId, Integer> chosen = new HashMap<>();
         List<PortClaim> claims = new ArrayList<>();
         for (NodeId node : nodes) {
-            PortClaim claim = clientPorts
-                    .preferredFor(node)
-                    .flatMap(StandardPort::claim)
-                    .orElseGet(() -> PortClaim.onFreePort(ThreadLocalRandom.current()));
+            Optional<StandardPort> preferred = clientPorts.preferredFor(node);
+            PortClaim claim = kernel.contains("microsoft-standard") ? claimWithoutBinding(preferred) : claim(preferred);
             claims.add(claim);
             chosen.put(node, claim.port());
         }
         return new LoopbackPorts(chosen, claims);
+    }
+
+    private static PortClaim claim(Optional<StandardPort> preferred) {
+        return preferred
+                .flatMap(StandardPort::claim)
+                .orElseGet(() -> PortClaim.onFreePort(ThreadLocalRandom.current()));
+    }
+
+    /**
+     * With mirrored networking, WSL 2 keeps a TCP port reserved on Windows for 60 s after a brief bind (GnsPortTracker.cpp), and
+     * Docker Desktop has to publish it there. If a Windows program has the port, the launch tries others.
+     */
+    private static PortClaim claimWithoutBinding(Optional<StandardPort> preferred) {
+        Set<Integer> used = portsInUse();
+        return preferred
+                .map(StandardPort::number)
+                .filter(port -> !used.contains(port))
+                .flatMap(PortClaim::on)
+                .orElseGet(() -> PortClaim.onFreePort(ThreadLocalRandom.current(), port -> !used.contains(port)));
+    }
+
+    /** The TCP ports on which a Linux program listens. */
+    static Set<Integer> portsInUse() {
+        Set<Integer> used = new HashSet<>();
+        for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
+            try {
+                LISTENING
+                        .matcher(Files.readString(Path.of(table)))
+                        .results()
+                        .forEach(socket -> used.add(Integer.parseInt(socket.group(1), 16)));
+            } catch (IOException e) {
+                // A kernel without IPv6 has no such table.
+            }
+        }
+        return used;
     }
 
     int of(NodeId node) {
