@@ -14,7 +14,7 @@ public interface Backend {
     /** {@code "processes"} or {@code "containers"}: what {@code --runtime} takes. */
     String name();
 
-    /** Whether it can run clusters here and now, decided in a few seconds at most, and why (not). */
+    /** Whether it can run clusters here and now, and why (not). It may wait 15 s for an engine that is waking up. */
     Availability availability();
 
     /** As {@link #availability}, but unavailable if an image would have to be pulled first. */

@@ -79,7 +79,7 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public Optional<String> reasonToAvoid() {
-        return new EngineCheck(address(), images()).unsupportedEngine();
+        return new EngineCheck(address(), images()).reasonToAvoid();
     }
 
     @Override

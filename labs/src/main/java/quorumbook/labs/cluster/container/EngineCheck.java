@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster.container;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,11 @@ import quorumbook.labs.text.Texts;
 
 /** Checks whether labs can run in containers on this machine, without loading a Docker client where possible. */
 public record EngineCheck(EngineAddress address, Images images) {
-    private static final Duration ENGINE_ANSWERS = Duration.ofSeconds(2);
+    /** Docker Desktop's Resource Saver takes up to 10 s to wake. Where nothing listens, the probe fails at once. */
+    private static final Duration ENGINE_WAKES = Duration.ofSeconds(15);
+    /** Under {@code --runtime auto}, processes are better than a long wait. */
+    private static final Duration AUTO_WAITS = Duration.ofSeconds(2);
+
     private static final String OTHERWISE = "or use --runtime processes";
     private static final String PULL = "To pull now: quorumbook doctor --pull";
     private static final Pattern VERSION = Pattern.compile("\"Version\":\"([^\"]+)\"");
@@ -98,7 +103,7 @@ public record EngineCheck(EngineAddress address, Images images) {
     private Answer engine() {
         try {
             String version =
-                    new EngineProbe(address).get("/version", ENGINE_ANSWERS).body();
+                    new EngineProbe(address).get("/version", ENGINE_WAKES).body();
             Matcher matcher = VERSION.matcher(version);
             // The platform's own version may come first; the engine's follows it.
             return new Answer(
@@ -108,11 +113,24 @@ public record EngineCheck(EngineAddress address, Images images) {
         }
     }
 
-    /** Why labs would fail on this engine, or their faults would not work. */
-    Optional<String> unsupportedEngine() {
+    /** Why {@code --runtime auto} should take processes although something listens at the address. */
+    Optional<String> reasonToAvoid() {
         if (!address.isHere()) {
             return Optional.empty();
         }
+        try {
+            new EngineProbe(address).get("/version", AUTO_WAITS);
+        } catch (SocketTimeoutException e) {
+            return Optional.of(Texts.of("the Docker engine did not answer within {0} s", AUTO_WAITS.toSeconds()));
+        } catch (IOException e) {
+            // availability() says why.
+            return Optional.empty();
+        }
+        return unsupportedEngine();
+    }
+
+    /** Why labs would fail on this engine, or their faults would not work. */
+    private Optional<String> unsupportedEngine() {
         String version = reply("/version");
         if (version.contains("\"Podman Engine\"")) {
             // It ignores the network option that keeps an isolated server from its peers.
@@ -131,7 +149,7 @@ public record EngineCheck(EngineAddress address, Images images) {
     /** Empty text if the engine does not answer. */
     private String reply(String path) {
         try {
-            return new EngineProbe(address).get(path, ENGINE_ANSWERS).body();
+            return new EngineProbe(address).get(path, ENGINE_WAKES).body();
         } catch (IOException e) {
             return "";
         }

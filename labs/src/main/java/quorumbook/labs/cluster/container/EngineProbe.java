@@ -6,6 +6,7 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -32,7 +33,8 @@ record EngineProbe(EngineAddress address) {
     /**
      * The reply to a GET.
      *
-     * @throws IOException if nobody answers, or not in time
+     * @throws SocketTimeoutException if the connection is accepted, but the reply does not come in time
+     * @throws IOException if nobody answers
      */
     Reply get(String path, Duration deadline) throws IOException {
         if (address instanceof EngineAddress.Foreign) {
@@ -52,7 +54,7 @@ record EngineProbe(EngineAddress address) {
             DaemonThreads.start("engine-probe", reply);
             return reply.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException(Texts.of("no answer within {0} ms", deadline.toMillis()), e);
+            throw new SocketTimeoutException(Texts.of("no answer within {0} ms", deadline.toMillis()));
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(Cause.of(e).getMessage()), e);
         } catch (InterruptedException e) {

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.process.ProcessBackend;
@@ -51,6 +53,24 @@ class EngineChoiceTest {
         Backends.Chosen chosen = choose(RuntimeChoice.AUTO, Map.of("/version", DOCKER, "/info", LINUX));
         assertThat(chosen.backend().name()).isEqualTo("containers");
         assertThat(chosen.why()).contains("images are pulled when needed");
+    }
+
+    @Test
+    void anEngineThatIsWakingUpIsAwaitedExceptByAuto() throws IOException {
+        Path socket = folder.resolve("asleep");
+        try (FakeEngine engine = FakeEngine.asleep(socket, Map.of("/version", DOCKER))) {
+            List<Backend> backends =
+                    List.of(new ContainerBackend(Map.of("DOCKER_HOST", "unix://" + socket)), new ProcessBackend());
+            CompletableFuture<Backends.Chosen> asked = CompletableFuture.supplyAsync(
+                    () -> Backends.choose(RuntimeChoice.CONTAINERS, backends), work -> new Thread(work).start());
+
+            Backends.Chosen auto = Backends.choose(RuntimeChoice.AUTO, backends);
+            engine.wake();
+
+            assertThat(auto.backend().name()).isEqualTo("processes");
+            assertThat(auto.why()).contains("did not answer within 2 s");
+            assertThat(asked.join().backend().name()).isEqualTo("containers");
+        }
     }
 
     /** A named pipe, as of Docker Desktop on Windows, takes this way through docker-java's transport. */

@@ -20,8 +20,27 @@ final class FakeEngine implements AutoCloseable {
     private final Map<String, String> replies;
 
     FakeEngine(Path socket, Map<String, String> replies) throws IOException {
+        this(replies);
+        listen(socket);
+        wake();
+    }
+
+    private FakeEngine(Map<String, String> replies) throws IOException {
         this.replies = replies;
+    }
+
+    /** Takes connections, and answers none before {@link #wake}. */
+    static FakeEngine asleep(Path socket, Map<String, String> replies) throws IOException {
+        FakeEngine engine = new FakeEngine(replies);
+        engine.listen(socket);
+        return engine;
+    }
+
+    private void listen(Path socket) throws IOException {
         server.bind(UnixDomainSocketAddress.of(socket));
+    }
+
+    void wake() {
         Thread thread = new Thread(this::serve, "fake-engine");
         thread.setDaemon(true);
         thread.start();
