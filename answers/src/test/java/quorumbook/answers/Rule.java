@@ -228,6 +228,9 @@ enum Rule {
                     // runs keytool, since the JDK has no API that signs a certificate
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.net.tls.ServerIdentity")
+                    // runs vm_stat, since the JDK tells only macOS's wholly unused memory
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.runtime.Room")
                     // opens the live page in the user's browser
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.workbook.web.BrowserLauncher")

@@ -1,7 +1,9 @@
 package quorumbook.repl.runtime;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -18,6 +20,10 @@ final class Room {
     private static final long OF_A_KAFKA_NODE = 260L << 20;
     private static final Path MEMORY = Path.of("/proc/meminfo");
     private static final Pattern AVAILABLE = Pattern.compile("(?m)^MemAvailable:\\s+(\\d+) kB$");
+    private static final Path VM_STAT = Path.of("/usr/bin/vm_stat");
+    private static final Pattern PAGE_SIZE = Pattern.compile("page size of (\\d+) bytes");
+    private static final Pattern AVAILABLE_PAGES =
+            Pattern.compile("(?m)^Pages (?:free|inactive|speculative):\\s+(\\d+)");
 
     private Room() {}
 
@@ -33,12 +39,18 @@ final class Room {
                 .sum();
     }
 
-    /** In bytes. Linux counts as free only what caches do not use, so it is asked for what is available. */
+    /** In bytes. Linux and macOS count as free only what caches do not use, so they are asked for what is available. */
     private static OptionalLong available() {
         try {
             if (Files.isReadable(MEMORY)) {
                 Matcher found = AVAILABLE.matcher(Files.readString(MEMORY));
                 return found.find() ? OptionalLong.of(Long.parseLong(found.group(1)) << 10) : OptionalLong.empty();
+            }
+            if (Files.isExecutable(VM_STAT)) {
+                try (InputStream report =
+                        new ProcessBuilder(VM_STAT.toString()).start().getInputStream()) {
+                    return availableByVmStat(new String(report.readAllBytes(), StandardCharsets.UTF_8));
+                }
             }
         } catch (IOException e) {
             return OptionalLong.empty();
@@ -46,5 +58,16 @@ final class Room {
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
                 ? OptionalLong.of(system.getFreeMemorySize())
                 : OptionalLong.empty();
+    }
+
+    /** The bytes that are free or that macOS would reclaim first. */
+    static OptionalLong availableByVmStat(String report) {
+        Matcher pageSize = PAGE_SIZE.matcher(report);
+        long pages = AVAILABLE_PAGES
+                .matcher(report)
+                .results()
+                .mapToLong(line -> Long.parseLong(line.group(1)))
+                .sum();
+        return pageSize.find() ? OptionalLong.of(pages * Long.parseLong(pageSize.group(1))) : OptionalLong.empty();
     }
 }
