@@ -7,26 +7,33 @@ call :home "%~dp0."
 
 rem ---- a JDK
 set "JDK="
-if exist "%HOME_DIR%\runtime\bin\javac.exe" set "JDK=%HOME_DIR%\runtime"
-if not defined JDK if defined JAVA_HOME if exist "%JAVA_HOME%\bin\javac.exe" set "JDK=%JAVA_HOME%"
-if defined JDK goto version
+set "OLD_JDK="
+set "CANDIDATE=%HOME_DIR%\runtime"
+call :try
+set "CANDIDATE=%JAVA_HOME%"
+if not defined JDK call :try
+if defined JDK goto link
 rem Oracle's javapath folder and the shims of Scoop are not inside their JDK, so java is asked.
-for /f "tokens=1,2,*" %%A in ('java -XshowSettings:properties -version 2^>^&1') do if "%%A"=="java.home" set "JDK=%%C"
-if defined JDK if exist "%JDK%\bin\javac.exe" goto version
+set "CANDIDATE="
+for /f "tokens=1,2,*" %%A in ('java -XshowSettings:properties -version 2^>^&1') do if "%%A"=="java.home" set "CANDIDATE=%%C"
+call :try
+if defined JDK goto link
 >&2 echo quorumbook: no JDK 17 or newer was found in JAVA_HOME or on the PATH. A JRE is not enough.
-goto install
-
-:version
-set "VERSION=0"
-for /f "usebackq tokens=1,2 delims==" %%A in ("%JDK%\release") do if "%%A"=="JAVA_VERSION" set "VERSION=%%~B"
-for /f "delims=.-+" %%M in ("%VERSION%") do set "MAJOR=%%M"
-if %MAJOR% GEQ 17 goto link
->&2 echo quorumbook: "%JDK%" is Java %VERSION%; 17 or newer is needed.
-
-:install
+if defined OLD_JDK echo quorumbook: "%OLD_JDK%" is Java %VERSION%; 17 or newer is needed. 1>&2
 >&2 echo Install one with "winget install EclipseAdoptium.Temurin.21.JDK" or from https://adoptium.net.
 >&2 echo Then open a new terminal and start Quorumbook again.
 exit /b 4
+
+rem ---- sets JDK and MAJOR if CANDIDATE is a JDK 17 or newer, and OLD_JDK if it is an older one
+:try
+if not defined CANDIDATE exit /b 0
+if not exist "%CANDIDATE%\bin\javac.exe" exit /b 0
+set "VERSION=0"
+for /f "usebackq tokens=1,2 delims==" %%A in ("%CANDIDATE%\release") do if "%%A"=="JAVA_VERSION" set "VERSION=%%~B"
+for /f "delims=.-+" %%M in ("%VERSION%") do set "MAJOR=%%M"
+if %MAJOR% GEQ 17 set "JDK=%CANDIDATE%"
+if %MAJOR% LSS 17 set "OLD_JDK=%CANDIDATE%"
+exit /b 0
 
 rem ---- sets HOME_DIR from the folder of this script, which a package has at its top and in bin
 :home
