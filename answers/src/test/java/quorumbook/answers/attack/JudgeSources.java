@@ -10,6 +10,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePath;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
@@ -36,6 +38,8 @@ import javax.lang.model.type.TypeMirror;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import quorumbook.labs.Check;
+import quorumbook.labs.kit.Claim;
 
 /**
  * The source files of a lab's package and of what its checks rest on: finds what they can call, and every clause in
@@ -44,6 +48,7 @@ import javax.tools.ToolProvider;
 final class JudgeSources {
     private final Trees trees;
     private final SourcePositions positions;
+    /** Also the constants that hold a claim or a check, since their initializers name judges. */
     private final Map<Element, TreePath> methods = new HashMap<>();
 
     private JudgeSources(Trees trees) {
@@ -77,13 +82,27 @@ final class JudgeSources {
                 methods.put(trees.getElement(getCurrentPath()), getCurrentPath());
                 return super.visitMethod(method, null);
             }
+
+            @Override
+            public Void visitVariable(VariableTree variable, Void unused) {
+                if (isCheckConstant(trees.getElement(getCurrentPath()))) {
+                    methods.put(trees.getElement(getCurrentPath()), getCurrentPath());
+                }
+                return super.visitVariable(variable, null);
+            }
         }.scan(unit, null);
+    }
+
+    private static boolean isCheckConstant(Element element) {
+        return element.getKind() == ElementKind.FIELD
+                && Set.of(Claim.class.getName(), Check.class.getName())
+                        .contains(element.asType().toString());
     }
 
     private List<Found> reachable(String lab) {
         Deque<Element> todo = new ArrayDeque<>();
         methods.keySet().stream()
-                .filter(method -> method.getSimpleName().contentEquals("checks")
+                .filter(method -> (method.getSimpleName().contentEquals("checks") || isCheckConstant(method))
                         && String.valueOf(method.getEnclosingElement()).equals(lab))
                 .forEach(todo::add);
         Set<Element> seen = new HashSet<>(todo);
@@ -142,7 +161,7 @@ final class JudgeSources {
         List<Found> found = new ArrayList<>();
         Map<String, Integer> before = new HashMap<>();
         CompilationUnitTree unit = method.getCompilationUnit();
-        String name = ((MethodTree) method.getLeaf()).getName().toString();
+        String name = trees.getElement(method).getSimpleName().toString();
         new TreePathScanner<Void, Void>() {
             @Override
             public Void scan(Tree tree, Void unused) {
@@ -194,7 +213,7 @@ final class JudgeSources {
             case EXPRESSION_STATEMENT, ASSIGNMENT, MEMBER_SELECT, MEMBER_REFERENCE -> false;
             case LAMBDA_EXPRESSION -> !returnsNothing(path.getParentPath());
             case METHOD_INVOCATION -> ((MethodInvocationTree) parent).getMethodSelect() != path.getLeaf();
-            case VARIABLE -> ((com.sun.source.tree.VariableTree) parent).getInitializer() == path.getLeaf();
+            case VARIABLE -> ((VariableTree) parent).getInitializer() == path.getLeaf();
             default -> true;
         };
     }

@@ -21,6 +21,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.search.Plan;
@@ -41,6 +42,7 @@ public final class Case extends Trial {
 
     private static final int MAX_RELAPSES = 5;
 
+    private final Trial trial;
     private final Setting setting;
     private final CaseEnd end;
     private final Injector injector;
@@ -64,6 +66,7 @@ public final class Case extends Trial {
                 trial,
                 trial.bench().forCase(() -> end.isOver() || setting.cancelled().getAsBoolean()),
                 setting.serial());
+        this.trial = trial;
         this.setting = setting;
         this.end = end;
         this.injector = new Injector(setting.plan());
@@ -240,7 +243,12 @@ public final class Case extends Trial {
         continueIf(false);
     }
 
-    /** If the case fails during the action, the check with that id fails, and not the check of the phase. */
+    /** If the case fails during the action, that claim fails, and not the claim that the search proves. */
+    public void charge(Claim claim, Action action) throws Exception {
+        charge(claim.id(), action);
+    }
+
+    /** The same for the check with that id. */
     public void charge(String check, Action action) throws Exception {
         String outer = charged.put(Thread.currentThread(), check);
         try {
@@ -248,6 +256,11 @@ public final class Case extends Trial {
         } finally {
             charged.compute(Thread.currentThread(), (thread, inner) -> outer);
         }
+    }
+
+    /** Records a result for a claim's judge. What {@link #note} records is dropped when the case passes. */
+    public <T> void noteInTrial(Note<T> note, T value) {
+        trial.note(note, value);
     }
 
     /** What has happened in this case so far. */

@@ -40,9 +40,21 @@ import quorumbook.labs.workload.TreeWalk;
  */
 public abstract class Exercise implements Lab {
     private final Builder definition;
+    private final List<Check> derivedChecks;
 
     protected Exercise(Builder definition) {
         this.definition = definition;
+        this.derivedChecks = ProgramChecks.of(definition.claims, definition.searches);
+    }
+
+    /** A program's checks are derived from its claims. A state or an experiment overrides this. */
+    @Override
+    public List<Check> checks() {
+        if (derivedChecks.isEmpty()) {
+            throw new IllegalStateException(
+                    "%s has no checks. Override checks(), or list claims in program(…).".formatted(id()));
+        }
+        return derivedChecks;
     }
 
     /** @param id {@code track/name}, which is also the path of the lesson and of the answers */
@@ -141,6 +153,9 @@ public abstract class Exercise implements Lab {
         private ClusterSpec cluster = Ensemble.standalone();
         private Set<Capability> demands = Set.of();
         private UnaryOperator<Given.Drawing> given = draw -> draw;
+        private List<Claim> claims = List.of();
+        private List<Search> searches = List.of();
+        private Step<Trial> script = trial -> {};
         private int workers;
         private int revision = 1;
         private Procedure procedure = (lab, bench) -> bench.history();
@@ -212,6 +227,32 @@ public abstract class Exercise implements Lab {
         public Builder inspectTree(String root) {
             return inspectTree(bench ->
                     List.of(TreeWalk.see(bench.zooKeeper(), bench.given().fill(root), bench.clock())));
+        }
+
+        /**
+         * A program: {@code /check} calls the learner's methods, in a {@link #script}, in {@link #searches}, or in both.
+         *
+         * @param jvms the most workers at one time; their JVMs are started ahead
+         * @param all in the order in which the learner sees them
+         */
+        public Builder program(int jvms, Claim... all) {
+            claims = List.of(all);
+            return trial(jvms, trial -> {
+                script.run(trial);
+                SearchRunner.run(trial, searches);
+            });
+        }
+
+        /** What a program's trial does once, before its searches: an experiment to predict, a measurement, or a fault on the servers. */
+        public Builder script(Step<Trial> steps) {
+            script = steps;
+            return this;
+        }
+
+        /** A program's searches, each from {@link Claim#holdsWhen}. They run in this order, until a case fails. */
+        public Builder searches(Search... all) {
+            searches = List.of(all);
+            return this;
         }
 
         /**

@@ -1,6 +1,8 @@
 package quorumbook.labs.kit;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A phase of a trial that runs its scenarios undisturbed, and then with each disturbance at each request that the program sent. */
 public final class Search {
@@ -12,6 +14,10 @@ public final class Search {
     final int budget;
     final int parallelism;
     final boolean startsEarly;
+    final Optional<Claim> claim;
+    final List<Claim> alsoTested;
+
+    private record Schedule(int budget, int parallelism, boolean startsEarly) {}
 
     /** Sets up fresh state, says what may happen, calls the program, and states what must hold. Many run at the same time. */
     @FunctionalInterface
@@ -19,35 +25,78 @@ public final class Search {
         void run(Case run) throws Exception;
     }
 
-    private Search(String phase, List<Scenario> scenarios, int budget, int parallelism, boolean startsEarly) {
-        if (scenarios.isEmpty() || budget < 1 || parallelism < 1) {
+    private Search(
+            String phase, List<Scenario> scenarios, Schedule schedule, Optional<Claim> claim, List<Claim> alsoTested) {
+        if (scenarios.isEmpty() || schedule.budget < 1 || schedule.parallelism < 1) {
             throw new IllegalArgumentException(Message.of(
                     "The search \"{0}\" needs a scenario, and a budget and a parallelism of at least 1.", phase));
         }
         this.phase = phase;
         this.scenarios = scenarios;
-        this.budget = budget;
-        this.parallelism = parallelism;
-        this.startsEarly = startsEarly;
+        this.budget = schedule.budget;
+        this.parallelism = schedule.parallelism;
+        this.startsEarly = schedule.startsEarly;
+        this.claim = claim;
+        this.alsoTested = alsoTested;
     }
 
-    /** @param phase completes "when …" in messages */
+    /**
+     * A search that a check names by its phase. Prefer {@link Claim#holdsWhen}.
+     *
+     * @param phase completes "when …" in messages
+     */
     public static Search when(String phase, Scenario... scenarios) {
-        return new Search(phase, List.of(scenarios), DEFAULT_BUDGET, DEFAULT_PARALLELISM, false);
+        return new Search(
+                phase,
+                List.of(scenarios),
+                new Schedule(DEFAULT_BUDGET, DEFAULT_PARALLELISM, false),
+                Optional.empty(),
+                List.of());
+    }
+
+    Search proving(Claim proved) {
+        return new Search(phase, scenarios, schedule(), Optional.of(proved), alsoTested);
+    }
+
+    /** The scenarios also {@link Case#charge(Claim, Trial.Action) charge} these claims, which hold only once this search has passed. */
+    public Search alsoTests(Claim... others) {
+        return new Search(
+                phase,
+                scenarios,
+                schedule(),
+                claim,
+                Stream.concat(alsoTested.stream(), Stream.of(others)).toList());
     }
 
     /** The most disturbed cases, for all scenarios together. */
     public Search budget(int cases) {
-        return new Search(phase, scenarios, cases, parallelism, startsEarly);
+        return with(new Schedule(cases, parallelism, startsEarly));
     }
 
     /** How many cases run at the same time. Use 1 if a scenario does something to a server. */
     public Search parallelism(int cases) {
-        return new Search(phase, scenarios, budget, cases, startsEarly);
+        return with(new Schedule(budget, cases, startsEarly));
     }
 
     /** For scenarios that mostly wait: their undisturbed cases start in the background as soon as the first search has passed. */
     public Search startedEarly() {
-        return new Search(phase, scenarios, budget, parallelism, true);
+        return with(new Schedule(budget, parallelism, true));
+    }
+
+    /** No check is derived from a search that a script starts, so its failures are charged to its claim. */
+    Search chargingItsClaim() {
+        List<Scenario> charging = scenarios.stream()
+                .map(scenario -> claim.<Scenario>map(proved -> run -> run.charge(proved, () -> scenario.run(run)))
+                        .orElse(scenario))
+                .toList();
+        return new Search(phase, charging, schedule(), claim, alsoTested);
+    }
+
+    private Schedule schedule() {
+        return new Schedule(budget, parallelism, startsEarly);
+    }
+
+    private Search with(Schedule other) {
+        return new Search(phase, scenarios, other, claim, alsoTested);
     }
 }

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -32,7 +32,6 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Faults;
-import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
@@ -55,9 +54,6 @@ public sealed class Trial permits Case {
 
     /** Why the scenario itself failed. No check of that trial has a verdict then. */
     static final Note<String> ERROR = Note.text("trial failed");
-
-    /** Longer than a correct program needs between two reads, and far shorter than a session timeout. */
-    private static final Duration RACE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -84,6 +80,7 @@ public sealed class Trial permits Case {
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final TrialOutput output = new TrialOutput();
+    private final Map<Class<?>, Object> shared;
     private final String suffix;
     private int cases;
 
@@ -92,6 +89,7 @@ public sealed class Trial permits Case {
         this.bench = bench;
         this.number = bench.history().timesNoted(NUMBER.name()) + 1;
         this.random = new Random(bench.given().seed() + number);
+        this.shared = new ConcurrentHashMap<>();
         this.suffix = "-" + number;
     }
 
@@ -101,6 +99,7 @@ public sealed class Trial permits Case {
         this.bench = bench;
         this.number = parent.number;
         this.random = new Random(bench.given().seed());
+        this.shared = parent.shared;
         this.suffix = parent.suffix + "-" + serial;
     }
 
@@ -203,6 +202,15 @@ public sealed class Trial permits Case {
         return resource;
     }
 
+    /** Hands an object from a program's script to the cases of its searches, which get it with {@link #shared}. */
+    public void share(Object object) {
+        shared.put(object.getClass(), object);
+    }
+
+    public <T> T shared(Class<T> type) {
+        return type.cast(Objects.requireNonNull(shared.get(type), () -> "not shared: " + type.getSimpleName()));
+    }
+
     /** Begins a part of the scenario. Its name completes "when …" in messages: "a server crashes". The learner sees its name as progress, and checks find it by {@link Evidence#phase}. */
     public void phase(String name) {
         bench.phase(name);
@@ -211,7 +219,7 @@ public sealed class Trial permits Case {
 
     /** Runs each search as a phase. The first case that fails ends the trial. */
     public void search(Search... searches) throws Exception {
-        SearchRunner.run(this, List.of(searches));
+        SearchRunner.run(this, Stream.of(searches).map(Search::chargingItsClaim).toList());
     }
 
     /** The name with a suffix that no other trial or case of this attempt has. */
@@ -244,7 +252,12 @@ public sealed class Trial permits Case {
         }
     }
 
-    /** Whether these checks pass on what has been recorded so far. */
+    /** Whether these claims hold on what has been recorded so far. */
+    public boolean holds(Claim... claims) {
+        return passes(Stream.of(claims).map(Claim::id).toArray(String[]::new));
+    }
+
+    /** The same for the checks with these ids. */
     public boolean passes(String... checks) {
         History history = bench.history();
         return lab.checks().stream()
@@ -357,37 +370,6 @@ public sealed class Trial permits Case {
      */
     public void race(List<Worker> racers, String path, Function<Worker, Call> call)
             throws NotRunnableException, InterruptedException {
-        for (Worker racer : racers) {
-            racer.start(Call.NOTHING);
-        }
-        for (Worker racer : racers) {
-            racer.awaitPrepared();
-        }
-        Map<Worker, Integer> reads = new ConcurrentHashMap<>();
-        Set<Worker> started = ConcurrentHashMap.newKeySet();
-        AtomicBoolean over = new AtomicBoolean();
-        try {
-            for (Worker racer : racers) {
-                racer.beforeReply(RequestKind.READ, path, () -> {
-                    int own = reads.merge(racer, 1, Integer::sum);
-                    if (!Eventually.holds(
-                            RACE_TIMEOUT,
-                            () -> over.get()
-                                    || racers.stream()
-                                            .allMatch(other -> reads.getOrDefault(other, 0) >= own
-                                                    || (started.contains(other)
-                                                            && other.end().isPresent())))) {
-                        over.set(true);
-                    }
-                });
-                racer.start(call.apply(racer));
-                started.add(racer);
-            }
-            for (Worker racer : racers) {
-                racer.awaitReturn();
-            }
-        } finally {
-            over.set(true);
-        }
+        Race.run(racers, path, call);
     }
 }

@@ -1,10 +1,10 @@
 package quorumbook.labs.kafka.acks;
 
 import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
@@ -16,12 +16,34 @@ import quorumbook.labs.kit.Question;
 public final class Acks extends Exercise {
     static final List<String> SETTINGS = List.of("0", "1", "all");
 
+    static final Claim TOPIC = Claim.of(
+            "topic-keeps-three-copies",
+            "the topic has three replicas, and two must have a record",
+            e -> AcksChecks.topic(e.lastTrial()));
+    private static final Claim ACKNOWLEDGED = Claim.of(
+                    "records-are-acknowledged",
+                    Message.of("send reports each of {0} records as acknowledged", AcksScript.MANY),
+                    e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
+            .calling("send(String topic, String stem, int count)")
+            .after(TOPIC);
+    private static final Claim NONE_LOST = Claim.of(
+                    "no-acknowledged-record-is-lost",
+                    "send reports each acknowledged record, and none of them is lost when the leader dies",
+                    e -> AcksChecks.noneIsLost(e.lastTrial()))
+            .after(ACKNOWLEDGED);
+    private static final Claim PREDICTED = Claim.of(
+                    "you-foretold-the-losses",
+                    "you predicted what each acks can lose",
+                    e -> AcksChecks.predictions(e.lastTrial()))
+            .after(ACKNOWLEDGED);
+
     public Acks() {
         super(named("kafka/acks")
                 .on(KRaft.combined(3), Capability.PAUSE, Capability.KILL)
-                .given(draw -> draw.word("topic", "payments-").put("many", Integer.toString(AcksScenario.MANY)))
+                .given(draw -> draw.word("topic", "payments-").put("many", Integer.toString(AcksScript.MANY)))
                 .asks(SETTINGS.stream().map(Acks::question).toArray(Question<?>[]::new))
-                .trial(3, trial -> new AcksScenario(trial).run()));
+                .program(3, TOPIC, ACKNOWLEDGED, NONE_LOST, PREDICTED)
+                .script(trial -> new AcksScript(trial).run()));
     }
 
     static Question<Boolean> question(String acks) {
@@ -29,31 +51,5 @@ public final class Acks extends Exercise {
                 "acks-" + acks,
                 Message.of("in these rounds, with acks={0}: can an acknowledged record be lost? yes or no", acks),
                 AnswerType.yesOrNo());
-    }
-
-    @Override
-    public List<Check> checks() {
-        String topic = "topic-keeps-three-copies";
-        String acknowledged = "records-are-acknowledged";
-        return List.of(
-                check(
-                        topic,
-                        "the topic has three replicas, and two must have a record",
-                        e -> AcksChecks.topic(e.lastTrial())),
-                check(
-                                acknowledged,
-                                Message.of("send reports each of {0} records as acknowledged", AcksScenario.MANY),
-                                e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
-                        .after(topic),
-                check(
-                                "no-acknowledged-record-is-lost",
-                                "send reports each acknowledged record, and none of them is lost when the leader dies",
-                                e -> AcksChecks.noneIsLost(e.lastTrial()))
-                        .after(acknowledged),
-                check(
-                                "you-foretold-the-losses",
-                                "you predicted what each acks can lose",
-                                e -> AcksChecks.predictions(e.lastTrial()))
-                        .after(acknowledged));
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.invariant.NoAcknowledgedRecordLost;
-import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
@@ -28,10 +27,10 @@ final class AcksChecks {
         }
         String actual = Message.of(
                 "partitions: {0}, replicas: {1}, min.insync.replicas={2}",
-                topic.partitions().size(), topic.partitions().get(0).replicas(), trial.get(AcksScenario.MINIMUM));
+                topic.partitions().size(), topic.partitions().get(0).replicas(), trial.get(AcksScript.MINIMUM));
         boolean right = topic.partitions().size() == 1
                 && topic.partitions().get(0).replicas() == 3
-                && trial.get(AcksScenario.MINIMUM).equals("2");
+                && trial.get(AcksScript.MINIMUM).equals("2");
         return right
                 ? pass("{0}", actual)
                 : failure.see("kafka-topics --describe --topic {0}", topic.topic())
@@ -39,15 +38,14 @@ final class AcksChecks {
     }
 
     static Verdict allAreAcknowledged(Evidence trial) {
-        Checks.requireCallable(trial, "send(String topic, String stem, int count)");
-        long reported = trial.get(AcksScenario.REPORTED_WITHOUT_FAULTS);
-        if (reported == AcksScenario.MANY) {
+
+        long reported = trial.get(AcksScript.REPORTED_WITHOUT_FAULTS);
+        if (reported == AcksScript.MANY) {
             return pass("all {0} were reported while nothing was wrong", reported);
         }
-        Failure failure = trial.expected(
-                        "{0} values reported as acknowledged while nothing is wrong", AcksScenario.MANY)
-                .at(AcksScenario.REPORTED_WITHOUT_FAULTS);
-        String end = Message.of(trial.find(AcksScenario.END_WITHOUT_FAULTS).orElse("went on"));
+        Failure failure = trial.expected("{0} values reported as acknowledged while nothing is wrong", AcksScript.MANY)
+                .at(AcksScript.REPORTED_WITHOUT_FAULTS);
+        String end = Message.of(trial.find(AcksScript.END_WITHOUT_FAULTS).orElse("went on"));
         return trial.find(Sender.OTHER_REPORT)
                 .map(other ->
                         failure.actual("{0} were reported, and send {1}; it also reported: {2}", reported, end, other))

@@ -75,7 +75,7 @@ record Round(int number, Evidence until, Evidence within) {
         String topic = until.given("topic");
         Verdict kept = SentRecords.of(within.history(), topic).isEmpty()
                 ? unknown("{0} was not read after the leader had died in round {1}", topic, number)
-                : until.satisfies(new NoAcknowledgedRecordLost(topic, AcksScenario.MANY));
+                : until.satisfies(new NoAcknowledgedRecordLost(topic, AcksScript.MANY));
         if (kept instanceof Verdict.Fail lost) {
             return new Verdict.Fail(
                     Message.of("every record that send reported is in {0}", topic),

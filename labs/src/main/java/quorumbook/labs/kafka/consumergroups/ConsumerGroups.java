@@ -1,9 +1,8 @@
 package quorumbook.labs.kafka.consumergroups;
 
-import java.util.List;
 import java.util.stream.IntStream;
-import quorumbook.labs.Check;
-import quorumbook.labs.kit.Checks;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
@@ -11,12 +10,19 @@ import quorumbook.labs.kit.WorkerGroup;
 
 /** The members of a group share a topic's partitions, which move in a rebalance under either protocol. */
 public final class ConsumerGroups extends Exercise {
-    private static final String ALONE = "one consumer reads the topic";
-    private static final String MEMBER = "the first consumer has started";
-    private static final String JOIN = "a second consumer joins";
-    private static final String BUSY_JOIN = "a consumer joins while records arrive";
-    private static final String THIRD_JOIN = "a third consumer joins";
-    private static final String MOVES = "partitions get a new owner";
+    private static final Claim PROCESSED = Claim.of(
+                    "records-are-processed", "consume processes the records of all partitions")
+            .calling("void consume(String topic, String group, String protocol)");
+    private static final Claim JOINS = Claim.of(
+                    "consumer-joins-the-group", "consume joins the given group with the given protocol")
+            .after(PROCESSED);
+    private static final Claim NO_REPEAT = Claim.of(
+                    "rebalance-repeats-nothing", "no record is processed twice when a consumer joins")
+            .after(JOINS);
+    private static final Claim TRACKED = Claim.of(
+                    "partitions-are-tracked",
+                    "each consumer reports the partitions that it owns, after a join and after a crash")
+            .after(JOINS);
 
     public ConsumerGroups() {
         super(named("kafka/consumer-groups")
@@ -26,54 +32,44 @@ public final class ConsumerGroups extends Exercise {
                 .setUp(WorkerGroup::prepare)
                 .setUp(bench -> {
                     String topic = bench.given().value("topic");
-                    Topics.create(bench, topic, Clicks.PARTITIONS);
+                    Topics.create(bench, topic, ClickTopic.PARTITIONS);
                     Topics.append(
                             bench,
                             topic,
-                            Clicks.PARTITIONS,
-                            IntStream.range(0, 2 * Clicks.PARTITIONS)
+                            ClickTopic.PARTITIONS,
+                            IntStream.range(0, 2 * ClickTopic.PARTITIONS)
                                     .mapToObj(number -> "click-" + number)
                                     .toList());
                 })
-                .search(
-                        3,
-                        withEachProtocol(ALONE, TestedGroup::readAlone),
-                        withEachProtocol(MEMBER, TestedGroup::becomeAMember).startedEarly(),
-                        withEachProtocol(JOIN, TestedGroup::joinWhileIdle).startedEarly(),
-                        withEachProtocol(BUSY_JOIN, TestedGroup::joinWhileBusy).startedEarly(),
-                        Search.when(THIRD_JOIN, run -> new TestedGroup(run, "classic").joinTwice())
+                .program(3, PROCESSED, JOINS, NO_REPEAT, TRACKED)
+                .searches(
+                        PROCESSED.holdsWhen(
+                                "one consumer reads the topic", withEachProtocol(ConsumeScenarios::readAlone)),
+                        JOINS.holdsWhen(
+                                        "the first consumer has started",
+                                        withEachProtocol(ConsumeScenarios::becomeAMember))
                                 .startedEarly(),
-                        withEachProtocol(MOVES, TestedGroup::joinAndCrash).startedEarly()));
+                        NO_REPEAT
+                                .holdsWhen("a second consumer joins", withEachProtocol(ConsumeScenarios::joinWhileIdle))
+                                .startedEarly(),
+                        NO_REPEAT
+                                .holdsWhen(
+                                        "a consumer joins while records arrive",
+                                        withEachProtocol(ConsumeScenarios::joinWhileBusy))
+                                .startedEarly(),
+                        NO_REPEAT
+                                .holdsWhen(
+                                        "a third consumer joins",
+                                        run -> new ConsumeScenarios(run, "classic").joinTwice())
+                                .startedEarly(),
+                        TRACKED.holdsWhen(
+                                        "partitions get a new owner", withEachProtocol(ConsumeScenarios::joinAndCrash))
+                                .startedEarly()));
     }
 
-    private static Search withEachProtocol(String phase, Step<TestedGroup> scenario) {
-        return Search.when(
-                phase,
-                run -> scenario.run(new TestedGroup(run, "classic")),
-                run -> scenario.run(new TestedGroup(run, "consumer")));
-    }
-
-    @Override
-    public List<Check> checks() {
-        String processed = "records-are-processed";
-        String member = "consumer-joins-the-group";
-        return List.of(
-                check(
-                        processed,
-                        "consume processes the records of all partitions",
-                        Checks.callable(
-                                "void consume(String topic, String group, String protocol)", Checks.completes(ALONE))),
-                check(member, "consume joins the given group with the given protocol", Checks.completes(MEMBER))
-                        .after(processed),
-                check(
-                                "rebalance-repeats-nothing",
-                                "no record is processed twice when a consumer joins",
-                                Checks.completes(JOIN, BUSY_JOIN, THIRD_JOIN))
-                        .after(member),
-                check(
-                                "partitions-are-tracked",
-                                "each consumer reports the partitions that it owns, after a join and after a crash",
-                                Checks.completes(MOVES))
-                        .after(member));
+    private static Search.Scenario[] withEachProtocol(Step<ConsumeScenarios> scenario) {
+        return Stream.of("classic", "consumer")
+                .<Search.Scenario>map(protocol -> run -> scenario.run(new ConsumeScenarios(run, protocol)))
+                .toArray(Search.Scenario[]::new);
     }
 }

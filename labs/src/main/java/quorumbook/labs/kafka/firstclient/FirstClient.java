@@ -1,23 +1,21 @@
 package quorumbook.labs.kafka.firstclient;
 
-import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.cluster.KRaft;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** The first producer and consumer: a send is asynchronous, and a poll returns only some of the records. */
 public final class FirstClient extends Exercise {
-    static final String SIGNATURES = "void sendAll(String topic, Map<String, String> records) and "
-            + "List<String> readAll(String topic, String group, int count)";
-
-    private static final String SEND = "records are sent";
-    private static final String SLOW_SEND = "the network is slow";
-    private static final String READ = "the topic was filled earlier";
-    private static final String SLOW_JOIN = "joining the group is slow";
+    private static final Claim SENT = Claim.of("records-are-sent", "sendAll writes each key and value to the topic")
+            .calling("void sendAll(String topic, Map<String, String> records) and "
+                    + "List<String> readAll(String topic, String group, int count)");
+    private static final Claim WAITS = Claim.of(
+                    "send-waits-for-the-broker", "sendAll returns only when the broker has the records")
+            .after(SENT);
+    private static final Claim ALL_READ = Claim.of("all-records-are-read", "readAll returns a topic from its beginning")
+            .after(SENT);
 
     public FirstClient() {
         super(named("kafka/first-client")
@@ -26,31 +24,14 @@ public final class FirstClient extends Exercise {
                 .given(draw -> draw.word("topic", "greetings-"))
                 .setUp(WorkerGroup::prepare)
                 .setUp(bench -> Topics.create(bench, bench.given().value("topic"), 1))
-                .search(
-                        1,
-                        Search.when(SEND, Sending::twice),
-                        Search.when(SLOW_SEND, Sending::slowly).budget(6),
-                        Search.when(READ, Reading::manyRecords).startedEarly(),
-                        Search.when(SLOW_JOIN, Reading::afterASlowJoin).startedEarly()));
-    }
-
-    @Override
-    public List<Check> checks() {
-        String sent = "records-are-sent";
-        return List.of(
-                check(
-                        sent,
-                        "sendAll writes each key and value to the topic",
-                        Checks.callable(SIGNATURES, Checks.completes(SEND))),
-                check(
-                                "send-waits-for-the-broker",
-                                "sendAll returns only when the broker has the records",
-                                Checks.completes(SLOW_SEND))
-                        .after(sent),
-                check(
-                                "all-records-are-read",
-                                "readAll returns a topic from its beginning",
-                                Checks.completes(READ, SLOW_JOIN))
-                        .after(sent));
+                .program(1, SENT, WAITS, ALL_READ)
+                .searches(
+                        SENT.holdsWhen("records are sent", SendAllScenarios::twice),
+                        WAITS.holdsWhen("the network is slow", SendAllScenarios::slowly)
+                                .budget(6),
+                        ALL_READ.holdsWhen("the topic was filled earlier", ReadAllScenarios::manyRecords)
+                                .startedEarly(),
+                        ALL_READ.holdsWhen("joining the group is slow", ReadAllScenarios::afterASlowJoin)
+                                .startedEarly()));
     }
 }

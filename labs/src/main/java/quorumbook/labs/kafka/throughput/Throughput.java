@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.ServerSettings;
@@ -18,7 +17,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Call;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Measurement;
@@ -45,12 +44,27 @@ public final class Throughput extends Exercise {
         REFERENCE
     }
 
+    private static final Claim ALLOWED = Claim.of(
+                    "settings-are-allowed", "both methods return settings that keep acks=all", Throughput::allowed)
+            .calling("forThroughput() and forLatency()");
+    private static final Claim THROUGHPUT = Claim.of(
+                    "throughput-is-high",
+                    "your throughput is closer to a tuned producer's than to the defaults",
+                    Throughput::throughput)
+            .after(ALLOWED);
+    private static final Claim LATENCY = Claim.of(
+                    "latency-is-low",
+                    "your latency is closer to a tuned producer's than to the defaults",
+                    Throughput::latency)
+            .after(ALLOWED);
+
     public Throughput() {
         super(named("kafka/throughput")
                 .on(KRaft.combined(3)
                         .with(ServerSettings.DEFAULT.atFullSpeed().with("replica.lag.time.max.ms", 30_000)))
                 .given(draw -> draw.word("events", "events-"))
-                .trial(1, Throughput::trial));
+                .program(1, ALLOWED, THROUGHPUT, LATENCY)
+                .script(Throughput::trial));
     }
 
     private static void trial(Trial trial) throws Exception {
@@ -132,26 +146,6 @@ public final class Throughput extends Exercise {
     private static Measurement median(Evidence phase, Producer producer) {
         List<Measurement> runs = runs(phase, producer);
         return require(runs.stream().skip(runs.size() / 2).findFirst(), "a run was not recorded");
-    }
-
-    @Override
-    public List<Check> checks() {
-        String allowed = "settings-are-allowed";
-        return List.of(
-                check(
-                        allowed,
-                        "both methods return settings that keep acks=all",
-                        Checks.callable("forThroughput() and forLatency()", Throughput::allowed)),
-                check(
-                                "throughput-is-high",
-                                "your throughput is closer to a tuned producer's than to the defaults",
-                                Throughput::throughput)
-                        .after(allowed),
-                check(
-                                "latency-is-low",
-                                "your latency is closer to a tuned producer's than to the defaults",
-                                Throughput::latency)
-                        .after(allowed));
     }
 
     private static Verdict allowed(Evidence evidence) {

@@ -1,23 +1,25 @@
 package quorumbook.labs.kafka.transactions;
 
-import java.util.List;
 import java.util.Map;
-import quorumbook.labs.Check;
 import quorumbook.labs.kit.Case;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** A service that reads one topic and writes another produces each result exactly once, across crashes and despite a zombie. */
 public final class Transactions extends Exercise {
-    private static final String READS = "convert reads a topic";
-    private static final String TWO_RUN = "two instances run";
-    private static final String ABORTED = "the input has an aborted record";
-    private static final String CRASHES = "convert crashes";
-    private static final String REFUSED = "the broker refuses a result";
-    private static final String ZOMBIE = "a paused instance is replaced";
+    private static final Claim CONVERTED = Claim.of(
+                    "records-are-converted", "convert writes the results and commits the offsets")
+            .calling("void convert(String input, String output, String group, String instance)");
+    private static final Claim IGNORES_ABORTED = Claim.of("aborted-input-is-ignored", "an aborted record has no result")
+            .after(CONVERTED);
+    private static final Claim EXACTLY_ONCE = Claim.of(
+                    "each-result-appears-once", "a failed write or a crash neither loses nor repeats a result")
+            .after(CONVERTED);
+    private static final Claim ZOMBIE_STOPS = Claim.of(
+                    "zombie-stops", "an instance that was replaced stops, and changes nothing")
+            .after(CONVERTED);
 
     public Transactions() {
         super(named("kafka/transactions")
@@ -31,66 +33,46 @@ public final class Transactions extends Exercise {
                         producer.initTransactions();
                     }
                 })
-                .search(
-                        2,
-                        Search.when(
-                                READS,
-                                run -> new Pipeline(run, "a")
+                .program(2, CONVERTED, IGNORES_ABORTED, EXACTLY_ONCE, ZOMBIE_STOPS)
+                .searches(
+                        CONVERTED.holdsWhen(
+                                "convert reads a topic",
+                                run -> new ConvertScenarios(run, "a")
                                         .start()
                                         .convertSteadyInput()
                                         .expectExactlyOnce()),
-                        Search.when(TWO_RUN, Transactions::twoInstances),
-                        Search.when(
-                                ABORTED,
-                                run -> new Pipeline(run, "a")
+                        CONVERTED.holdsWhen("two instances run", Transactions::twoInstances),
+                        IGNORES_ABORTED.holdsWhen(
+                                "the input has an aborted record",
+                                run -> new ConvertScenarios(run, "a")
                                         .abortAnInput()
                                         .start()
                                         .expectExactlyOnce()),
-                        Search.when(
-                                REFUSED,
-                                run -> new Pipeline(run, "a").refuseAResult().expectExactlyOnce()),
-                        Search.when(
-                                        CRASHES,
-                                        run -> new Pipeline(run, "a")
+                        EXACTLY_ONCE.holdsWhen(
+                                "the broker refuses a result",
+                                run -> new ConvertScenarios(run, "a")
+                                        .refuseAResult()
+                                        .expectExactlyOnce()),
+                        EXACTLY_ONCE
+                                .holdsWhen(
+                                        "convert crashes",
+                                        run -> new ConvertScenarios(run, "a")
                                                 .crashAnywhere()
                                                 .expectExactlyOnce())
                                 .budget(13),
-                        Search.when(
-                                        ZOMBIE,
-                                        run -> new Pipeline(run, "a")
+                        ZOMBIE_STOPS
+                                .holdsWhen(
+                                        "a paused instance is replaced",
+                                        run -> new ConvertScenarios(run, "a")
                                                 .pauseAnywhere()
                                                 .expectExactlyOnce())
                                 .budget(4)));
     }
 
     private static void twoInstances(Case run) throws Exception {
-        Pipeline first = new Pipeline(run, "a").start();
-        Pipeline second = new Pipeline(run, "b");
+        ConvertScenarios first = new ConvertScenarios(run, "a").start();
+        ConvertScenarios second = new ConvertScenarios(run, "b");
         run.step("an instance with another name starts, for other topics", second::start);
         first.convertMore().expectExactlyOnce();
-    }
-
-    @Override
-    public List<Check> checks() {
-        String converted = "records-are-converted";
-        return List.of(
-                check(
-                        converted,
-                        "convert writes the results and commits the offsets",
-                        Checks.callable(
-                                "void convert(String input, String output, String group, String instance)",
-                                Checks.completes(READS, TWO_RUN))),
-                check("aborted-input-is-ignored", "an aborted record has no result", Checks.completes(ABORTED))
-                        .after(converted),
-                check(
-                                "each-result-appears-once",
-                                "a failed write or a crash neither loses nor repeats a result",
-                                Checks.completes(REFUSED, CRASHES))
-                        .after(converted),
-                check(
-                                "zombie-stops",
-                                "an instance that was replaced stops, and changes nothing",
-                                Checks.completes(ZOMBIE))
-                        .after(converted));
     }
 }

@@ -3,35 +3,39 @@ package quorumbook.labs.zookeeper.compareandset;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
-import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Case;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
 /** Versions as compare-and-set: the learner's {@code increment} competes with other clients, and loses its connection. */
 public final class CompareAndSet extends Exercise {
-    static final String BUILDS = "every-write-builds-on-the-last";
-
-    private static final String RETURNS = "increment-comes-back";
-    private static final String NOT_TWICE = "no-lost-reply-is-counted-twice";
-
-    private static final String CALLED = "other clients may write first";
-    private static final String SHARED = "clients share the counter";
-    private static final String REFUSED = "writes may be refused";
-    private static final String RACE = "two JVMs increment at once";
-    private static final String LOST_REPLY = "a reply is lost";
-    private static final String LOST_REQUEST = "a request is lost";
-
     /** The lesson says "more than 100 times in a row". */
     private static final int CONFLICTS = 130;
+
+    private static final Claim DEFINED = Claim.of(
+                    "increment-is-there", "increment(String) is defined and can be called", CompareAndSet::wasCalled)
+            .calling("increment(String path)");
+    private static final Claim RETURNS = Claim.of(
+                    "increment-comes-back", "every increment returns, whatever the others do")
+            .after(DEFINED);
+    static final Claim BUILDS = Claim.of(
+                    "every-write-builds-on-the-last", "no write overwrites another that it has not seen")
+            .after(RETURNS);
+    private static final Claim COUNTED = Claim.of(
+                    "what-came-back-is-counted", "every increment that returned is in the counter, once")
+            .after(BUILDS);
+    private static final Claim NOT_TWICE = Claim.of(
+                    "no-lost-reply-is-counted-twice", "a write whose reply was lost is not made again")
+            .after(COUNTED);
+    private static final Claim NOT_ASSUMED = Claim.of(
+                    "no-lost-request-is-taken-for-done", "a request that never arrived is not treated as done")
+            .after(COUNTED);
 
     /** The first three searches ask more and more of the same situation, so that each check earns its points by itself. */
     public CompareAndSet() {
@@ -40,18 +44,25 @@ public final class CompareAndSet extends Exercise {
                 .given(draw ->
                         draw.word("root", "/counters-").number("visits", 20, 90).number("start", 1000, 8999))
                 .znode("$root/visits", "$visits")
-                .search(
-                        2,
-                        Search.when(CALLED, CompareAndSet::conflicts),
-                        Search.when(SHARED, run -> updateInBetween(run).expectStepsOfOne()),
-                        Search.when(
-                                REFUSED,
+                .program(2, DEFINED, RETURNS, BUILDS, COUNTED, NOT_TWICE, NOT_ASSUMED)
+                .searches(
+                        RETURNS.holdsWhen("other clients may write first", CompareAndSet::conflicts),
+                        BUILDS.holdsWhen(
+                                "clients share the counter",
+                                run -> updateInBetween(run).expectStepsOfOne()),
+                        COUNTED.holdsWhen(
+                                "writes may be refused",
                                 run -> conflicts(run).expectCounted(1),
                                 run -> updateInBetween(run).expectCounted(1),
                                 CompareAndSet::inTurn),
-                        Search.when(RACE, CompareAndSet::race).budget(6),
-                        Search.when(LOST_REPLY, CompareAndSet::lostReply).budget(15),
-                        Search.when(LOST_REQUEST, CompareAndSet::lostRequest).budget(18)));
+                        COUNTED.holdsWhen("two JVMs increment at once", CompareAndSet::race)
+                                .budget(6),
+                        NOT_TWICE
+                                .holdsWhen("a reply is lost", CompareAndSet::lostReply)
+                                .budget(15),
+                        NOT_ASSUMED
+                                .holdsWhen("a request is lost", CompareAndSet::lostRequest)
+                                .budget(18)));
     }
 
     private static Counter conflicts(Case run) throws Exception {
@@ -155,30 +166,6 @@ public final class CompareAndSet extends Exercise {
         });
         counter.expectStepsOfOne();
         return returned;
-    }
-
-    @Override
-    public List<Check> checks() {
-        String callable = "increment-is-there";
-        String counted = "what-came-back-is-counted";
-        return List.of(
-                check(
-                        callable,
-                        "increment(String) is defined and can be called",
-                        Checks.callable("increment(String path)", CompareAndSet::wasCalled)),
-                check(RETURNS, "every increment returns, whatever the others do", Checks.completes(CALLED))
-                        .after(callable),
-                check(BUILDS, "no write overwrites another that it has not seen", Checks.completes(SHARED))
-                        .after(RETURNS),
-                check(counted, "every increment that returned is in the counter, once", Checks.completes(REFUSED, RACE))
-                        .after(BUILDS),
-                check(NOT_TWICE, "a write whose reply was lost is not made again", Checks.completes(LOST_REPLY))
-                        .after(counted),
-                check(
-                                "no-lost-request-is-taken-for-done",
-                                "a request that never arrived is not treated as done",
-                                Checks.completes(LOST_REQUEST))
-                        .after(counted));
     }
 
     private static Verdict wasCalled(Evidence evidence) {

@@ -7,13 +7,13 @@ import static quorumbook.labs.kit.Verdicts.stopWith;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
-import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
@@ -31,11 +31,25 @@ public final class JavaClient extends Exercise {
     private static final String MISSING = "the znode does not exist";
     private static final Note<String> TEXT = Note.text("text to put");
 
+    private static final Claim CREATES = Claim.of(
+                    "put-creates", "put creates a persistent znode with the text", JavaClient::creates)
+            .calling("void put(String path, String text) and String read(String path)");
+    private static final Claim OVERWRITES = Claim.of(
+                    "put-overwrites", "put sets the text of a znode that exists", JavaClient::overwrites)
+            .after(CREATES);
+    private static final Claim READS_TEXT = Claim.of(
+                    "read-returns-the-text", "read returns the text of a znode", Checks.completes(READ))
+            .after(CREATES);
+    private static final Claim READS_NULL = Claim.of(
+                    "read-returns-null", "read returns null if there is no such znode", Checks.completes(MISSING))
+            .after(CREATES);
+
     public JavaClient() {
         super(named("zookeeper/java-client")
                 .given(draw -> draw.word("app", "/app-"))
                 .znode("$app", "")
-                .trial(1, JavaClient::trial));
+                .program(1, CREATES, OVERWRITES, READS_TEXT, READS_NULL)
+                .script(JavaClient::trial));
     }
 
     /** The task names no faults, so this is a script. Each path is used again after a change, which a cache would miss. */
@@ -108,24 +122,6 @@ public final class JavaClient extends Exercise {
     /** Neither ASCII nor ISO 8859-1 can encode it. */
     private static String text(Trial trial) {
         return "café for " + trial.random().nextInt(1000) + " €";
-    }
-
-    @Override
-    public List<Check> checks() {
-        String creates = "put-creates";
-        return List.of(
-                check(
-                        creates,
-                        "put creates a persistent znode with the text",
-                        Checks.callable(
-                                "void put(String path, String text) and String read(String path)",
-                                JavaClient::creates)),
-                check("put-overwrites", "put sets the text of a znode that exists", JavaClient::overwrites)
-                        .after(creates),
-                check("read-returns-the-text", "read returns the text of a znode", Checks.completes(READ))
-                        .after(creates),
-                check("read-returns-null", "read returns null if there is no such znode", Checks.completes(MISSING))
-                        .after(creates));
     }
 
     private static Verdict creates(Evidence evidence) {

@@ -6,59 +6,61 @@ import static quorumbook.labs.kit.Verdicts.require;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 
 /** A leader election, and fencing tokens that make the write of a deposed leader harmless. */
 public final class LeaderFencing extends Exercise {
-    static final String LEADS = "first-candidate-leads";
-    static final String TAKES_OVER = "another-candidate-takes-over";
-    static final String ONE_LEADER = "one-leader-at-a-time";
-    static final String ONE_TOKEN = "one-token-for-each-term";
-    static final String TOKENS_GROW = "late-write-is-refused";
-    static final String STEPS_DOWN = "old-leader-steps-down";
-
     private static final String FIRST = "candidate 1";
+
+    static final Claim LEADS = Claim.of(
+                    "first-candidate-leads",
+                    "the first candidate leads, and keeps writing",
+                    Checks.completes(LeadScript.ALONE, LeadScript.JOINED))
+            .calling("lead(String path)");
+    static final Claim TAKES_OVER = Claim.of(
+                    "another-candidate-takes-over",
+                    "another candidate takes over from a leader that has gone",
+                    LeaderFencing::takesOver)
+            .after(LEADS);
+    static final Claim ONE_LEADER = Claim.of(
+                    "one-leader-at-a-time", "candidates that wait do not write", LeaderFencing::oneLeader)
+            .after(TAKES_OVER);
+    static final Claim ONE_TOKEN = Claim.of(
+                    "one-token-for-each-term", "a leader keeps its token", LeaderFencing::keepsItsToken)
+            .after(ONE_LEADER);
+    static final Claim TOKENS_GROW = Claim.of(
+                    "late-write-is-refused",
+                    "the storage refuses the write of a deposed leader",
+                    LeaderFencing::tokensGrow)
+            .after(ONE_TOKEN);
+    static final Claim STEPS_DOWN = Claim.of(
+                    "old-leader-steps-down",
+                    "a leader stops writing once its session has expired",
+                    LeaderFencing::stepsDown)
+            .after(ONE_LEADER);
 
     public LeaderFencing() {
         super(named("zookeeper/leader-fencing")
                 .on(Ensemble.standalone(), Capability.PAUSE_PROGRAM)
                 .given(draw -> draw.word("election", "/election-"))
                 .znode("$election", "")
-                .trial(3, trial -> new Terms(trial).run()));
-    }
-
-    @Override
-    public List<Check> checks() {
-        return List.of(
-                check(
-                        LEADS,
-                        "the first candidate leads, and keeps writing",
-                        Checks.callable("lead(String path)", Checks.completes(Terms.ALONE, Terms.JOINED))),
-                check(TAKES_OVER, "another candidate takes over from a leader that has gone", LeaderFencing::takesOver)
-                        .after(LEADS),
-                check(ONE_LEADER, "candidates that wait do not write", LeaderFencing::oneLeader)
-                        .after(TAKES_OVER),
-                check(ONE_TOKEN, "a leader keeps its token", LeaderFencing::keepsItsToken)
-                        .after(ONE_LEADER),
-                check(TOKENS_GROW, "the storage refuses the write of a deposed leader", LeaderFencing::tokensGrow)
-                        .after(ONE_TOKEN),
-                check(STEPS_DOWN, "a leader stops writing once its session has expired", LeaderFencing::stepsDown)
-                        .after(ONE_LEADER));
+                .program(3, LEADS, TAKES_OVER, ONE_LEADER, ONE_TOKEN, TOKENS_GROW, STEPS_DOWN)
+                .script(trial -> new LeadScript(trial).run()));
     }
 
     private static Verdict takesOver(Evidence evidence) {
-        for (String name : List.of(Terms.PAUSED, Terms.CRASHED)) {
+        for (String name : List.of(LeadScript.PAUSED, LeadScript.CRASHED)) {
             Evidence phase = evidence.phase(name);
-            if (!phase.get(Terms.TAKEN_OVER)) {
+            if (!phase.get(LeadScript.TAKEN_OVER)) {
                 return phase.expected("when {0}, another candidate begins to write", name)
-                        .at(Terms.TAKEN_OVER)
+                        .at(LeadScript.TAKEN_OVER)
                         .withCallEnd()
                         .actual("nobody wrote");
             }
@@ -69,14 +71,14 @@ public final class LeaderFencing extends Exercise {
     }
 
     private static Verdict oneLeader(Evidence evidence) {
-        Evidence joined = evidence.phase(Terms.JOINED);
+        Evidence joined = evidence.phase(LeadScript.JOINED);
         Optional<Event.Reported> intruder = byOthers(joined).stream().findFirst();
         if (intruder.isPresent()) {
             return joined.expected("while {0} leads, nobody else writes", FIRST)
                     .at(intruder.get())
                     .actual("{0} wrote too", intruder.get().worker());
         }
-        List<String> successors = Stream.of(Terms.PAUSED, Terms.RESUMED)
+        List<String> successors = Stream.of(LeadScript.PAUSED, LeadScript.RESUMED)
                 .flatMap(name -> byOthers(evidence.phase(name)).stream())
                 .map(Event.Reported::worker)
                 .distinct()
@@ -84,14 +86,14 @@ public final class LeaderFencing extends Exercise {
                 .toList();
         return successors.size() == 1
                 ? pass("{0} alone took over from {1}", successors, FIRST)
-                : evidence.phase(Terms.PAUSED)
+                : evidence.phase(LeadScript.PAUSED)
                         .expected("one candidate takes over from {0}", FIRST)
                         .at(Event.Reported.class)
                         .actual("these wrote: {0}", successors);
     }
 
     private static Verdict keepsItsToken(Evidence evidence) {
-        List<String> tokens = Stream.of(Terms.ALONE, Terms.JOINED)
+        List<String> tokens = Stream.of(LeadScript.ALONE, LeadScript.JOINED)
                 .flatMap(name -> writes(evidence.phase(name)).stream())
                 .map(Event.Reported::value)
                 .distinct()
@@ -99,7 +101,7 @@ public final class LeaderFencing extends Exercise {
         require(!tokens.isEmpty(), "no write was recorded");
         return tokens.size() == 1
                 ? pass("{0} kept the token {1}", FIRST, tokens)
-                : evidence.phase(Terms.JOINED)
+                : evidence.phase(LeadScript.JOINED)
                         .expected("a leader reads its token once, when it is elected")
                         .at(Event.Reported.class)
                         .actual(
@@ -108,8 +110,8 @@ public final class LeaderFencing extends Exercise {
     }
 
     private static Verdict tokensGrow(Evidence evidence) {
-        Event.Reported earlier = firstWrite(evidence, Terms.ALONE);
-        for (String name : List.of(Terms.PAUSED, Terms.CRASHED)) {
+        Event.Reported earlier = firstWrite(evidence, LeadScript.ALONE);
+        for (String name : List.of(LeadScript.PAUSED, LeadScript.CRASHED)) {
             Event.Reported later = firstWrite(evidence, name);
             if (Long.parseLong(later.value()) <= Long.parseLong(earlier.value())) {
                 return evidence.expected("each leader has a higher token than the one before")
@@ -121,17 +123,18 @@ public final class LeaderFencing extends Exercise {
             earlier = later;
         }
         Event.Reported late = require(
-                evidence.phase(Terms.RESUMED).reports(Storage.REFUSED).stream().findFirst(),
+                evidence.phase(LeadScript.RESUMED).reports(Storage.REFUSED).stream()
+                        .findFirst(),
                 "the delayed write did not arrive");
         return pass("the late write with the token {0} was refused", late.value());
     }
 
     private static Verdict stepsDown(Evidence evidence) {
-        Evidence phase = evidence.phase(Terms.RESUMED);
-        return phase.get(Terms.STEPPED_DOWN)
-                ? phase.unlessStarved(Terms.STEPPED_DOWN, pass("{0} stopped writing", FIRST))
+        Evidence phase = evidence.phase(LeadScript.RESUMED);
+        return phase.get(LeadScript.STEPPED_DOWN)
+                ? phase.unlessStarved(LeadScript.STEPPED_DOWN, pass("{0} stopped writing", FIRST))
                 : phase.expected("{0} finds out that it no longer leads, and stops writing", FIRST)
-                        .at(Terms.STEPPED_DOWN)
+                        .at(LeadScript.STEPPED_DOWN)
                         .actual("it kept writing");
     }
 

@@ -2,7 +2,6 @@ package quorumbook.labs.zookeeper.loadbalancing;
 
 import java.util.List;
 import java.util.function.Predicate;
-import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.RequestKind;
@@ -10,38 +9,50 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Case;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Search;
-import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** Soft load balancing: the server with the fewest accesses takes the next request. */
 public final class LoadBalancing extends Exercise {
-    static final String SIGNATURES = "String choose(String pool) and addServer(String pool, String name)";
     static final Question<Long> SHARE = new Question<>(
             "requests-to-the-new-one",
             "Three servers have a count of 20, and a new one has 0. How many of the next 12 requests does it get?",
             AnswerType.number());
 
-    private static final String IN_TURN = "clients choose one after the other";
-    private static final String RIVALS = "other clients choose meanwhile";
-    private static final String RACE = "two clients choose at once";
-    private static final String LEAVE = "a server leaves while a client chooses";
     private static final String JOIN_AT_ZERO = "a server joins with a count of 0";
-    private static final String JOIN = "addServer adds a server";
-    private static final String LOSS = "the connection is lost";
 
     private static final String NEW = "new";
     private static final int REQUESTS = 12;
     private static final int CONFLICTS = 12;
-    private static final String NOT_LOST = "no-access-is-lost";
     private static final Note<Long> RUSH = Note.number("requests to the server that joined with 0");
 
+    private static final Claim LEAST_USED = Claim.of(
+                    "least-used-is-chosen", "choose picks the server with the lowest count, and adds 1 to it")
+            .calling("String choose(String pool) and addServer(String pool, String name)");
+    private static final Claim NOT_LOST = Claim.of(
+                    "no-access-is-lost", "clients that choose at once lose no access and stay balanced")
+            .after(LEAST_USED);
+    private static final Claim SKIPS_LEAVER = Claim.of(
+                    "a-leaving-server-is-skipped", "a server that has just left is skipped")
+            .after(LEAST_USED);
+    private static final Claim RUSH_PREDICTED = Claim.of(
+                    "you-predicted-the-rush",
+                    "you predicted what a new server with a count of 0 gets",
+                    LoadBalancing::prediction)
+            .after(LEAST_USED);
+    private static final Claim FAIR_SHARE = Claim.of(
+                    "a-new-server-gets-its-share", "a server added by addServer gets a fair share")
+            .after(LEAST_USED);
+    private static final Claim NOT_TWICE = Claim.of(
+                    "no-access-is-counted-twice", "a write whose reply was lost is not made again")
+            .after(LEAST_USED);
+
+    /** The experiment for the question comes early, so that a later failure does not hide its result. */
     public LoadBalancing() {
         super(named("zookeeper/load-balancing")
                 .revision(2)
@@ -50,19 +61,25 @@ public final class LoadBalancing extends Exercise {
                 .znode("$pool/web1", "3")
                 .znode("$pool/web2", "0")
                 .znode("$pool/web3", "1")
-                .trial(2, LoadBalancing::trial));
-    }
-
-    /** The experiment for the question comes early, so that a later failure does not hide its result. */
-    private static void trial(Trial trial) throws Exception {
-        trial.search(
-                Search.when(IN_TURN, LoadBalancing::inTurn, LoadBalancing::largeCounts),
-                Search.when(JOIN_AT_ZERO, run -> trial.note(RUSH, joinAtZero(run))),
-                Search.when(RIVALS, LoadBalancing::rivals).budget(12),
-                Search.when(RACE, LoadBalancing::race).budget(7),
-                Search.when(LEAVE, LoadBalancing::leave).budget(15),
-                Search.when(JOIN, run -> join(run, 20), run -> join(run, 1_000_000)),
-                Search.when(LOSS, LoadBalancing::loss).budget(18));
+                .program(2, LEAST_USED, NOT_LOST, SKIPS_LEAVER, RUSH_PREDICTED, FAIR_SHARE, NOT_TWICE)
+                .searches(
+                        LEAST_USED.holdsWhen(
+                                "clients choose one after the other",
+                                LoadBalancing::inTurn,
+                                LoadBalancing::largeCounts),
+                        RUSH_PREDICTED.holdsWhen(JOIN_AT_ZERO, run -> run.noteInTrial(RUSH, joinAtZero(run))),
+                        NOT_LOST.holdsWhen("other clients choose meanwhile", LoadBalancing::rivals)
+                                .budget(12),
+                        NOT_LOST.holdsWhen("two clients choose at once", LoadBalancing::race)
+                                .budget(7),
+                        SKIPS_LEAVER
+                                .holdsWhen("a server leaves while a client chooses", LoadBalancing::leave)
+                                .budget(15),
+                        FAIR_SHARE.holdsWhen(
+                                "addServer adds a server", run -> join(run, 20), run -> join(run, 1_000_000)),
+                        NOT_TWICE
+                                .holdsWhen("the connection is lost", LoadBalancing::loss)
+                                .budget(18)));
     }
 
     /** 10 sorts before 9 as text. */
@@ -186,38 +203,6 @@ public final class LoadBalancing extends Exercise {
         if (call.end() == Event.CallEnd.RETURNED) {
             run.charge(NOT_LOST, () -> pool.expectChosen(call.value()));
         }
-    }
-
-    @Override
-    public List<Check> checks() {
-        String first = "least-used-is-chosen";
-        return List.of(
-                check(
-                        first,
-                        "choose picks the server with the lowest count, and adds 1 to it",
-                        Checks.callable(SIGNATURES, Checks.completes(IN_TURN))),
-                check(
-                                NOT_LOST,
-                                "clients that choose at once lose no access and stay balanced",
-                                Checks.completes(RIVALS, RACE))
-                        .after(first),
-                check("a-leaving-server-is-skipped", "a server that has just left is skipped", Checks.completes(LEAVE))
-                        .after(first),
-                check(
-                                "you-predicted-the-rush",
-                                "you predicted what a new server with a count of 0 gets",
-                                LoadBalancing::prediction)
-                        .after(first),
-                check(
-                                "a-new-server-gets-its-share",
-                                "a server added by addServer gets a fair share",
-                                Checks.completes(JOIN))
-                        .after(first),
-                check(
-                                "no-access-is-counted-twice",
-                                "a write whose reply was lost is not made again",
-                                Checks.completes(LOSS))
-                        .after(first));
     }
 
     private static Verdict prediction(Evidence evidence) {

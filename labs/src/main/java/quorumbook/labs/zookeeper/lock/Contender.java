@@ -9,6 +9,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
@@ -53,8 +54,8 @@ final class Contender {
     }
 
     /** Earlier searches have passed without a lost create, so any mistake after one is a mistake in the recovery. */
-    private void charge(String check, Trial.Action action) throws Exception {
-        run.charge(lostACreate ? Lock.RECOVERS : check, action);
+    private void charge(Claim claim, Trial.Action action) throws Exception {
+        run.charge(lostACreate ? Lock.RECOVERS : claim, action);
     }
 
     void start() throws Exception {
@@ -114,7 +115,7 @@ final class Contender {
                 worker.name());
         if (seen.violation().isPresent()) {
             Position.Violation violation = seen.violation().get();
-            charge(violation.check(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
+            charge(violation.claim(), () -> run.expect(false, "{0}", "{1}", violation.expected(), violation.actual()));
         }
         charge(Lock.FOLLOWS, () -> {
             recordEnd();

@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.lock;
 
 import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Message;
 
 /**
@@ -12,8 +13,8 @@ import quorumbook.labs.kit.Message;
  */
 record Position(String lock, boolean acquired, List<String> watched, List<String> queue, List<String> own) {
 
-    /** A mistake that no later step can make right, with the id of the check that it fails. */
-    record Violation(String check, String expected, String actual) {}
+    /** A mistake that no later step can make right, with the claim that it breaks. */
+    record Violation(Claim claim, String expected, String actual) {}
 
     /** The first copy has acquired the lock, and any other watches its predecessor. */
     boolean isInPlace() {

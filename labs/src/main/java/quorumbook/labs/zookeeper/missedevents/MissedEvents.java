@@ -6,7 +6,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
-import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
@@ -16,19 +15,16 @@ import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Model;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.workload.WatchQueue;
 
 /** What a watch reports of changes during a disconnection, and a mirror that is right without relying on that. */
 public final class MissedEvents extends Exercise {
-    static final String NO_POLLING = "mirror-does-not-poll";
-
     private static final Question<Long> SET_TWICE = new Question<>(
             "set-twice",
             "A watched value is set twice during a disconnection. How many events arrive?",
@@ -45,10 +41,31 @@ public final class MissedEvents extends Exercise {
     private static final Note<List<String>> EVENTS = Note.words("events for ", " ");
 
     private static final String EXPERIMENT = "the lab's client is disconnected";
-    private static final String CONNECTED = "children change";
-    private static final String DISCONNECTED = "the connection is lost";
-    private static final String EXPIRED = "the session expires";
-    private static final String IDLE = "nothing changes";
+
+    private static final Claim SETS_PREDICTED = Claim.of(
+            "two-sets-were-predicted",
+            "you predicted the events of two missed sets",
+            e -> predicted(e, SET_TWICE, "the server sees only that the value has changed"));
+    private static final Claim SHORT_LIFE_PREDICTED = Claim.of(
+            "short-life-was-predicted",
+            "you predicted the events of a znode that came and went",
+            e -> predicted(e, CAME_AND_WENT, "the znode is missing as before, and the server keeps no record of it"));
+    private static final Claim CHILD_PREDICTED = Claim.of(
+            "child-was-predicted",
+            "you predicted the events of a child that came and went",
+            e -> predicted(e, CHILD, "the list is the same, but the parent's pZxid has grown"));
+    private static final Claim FOLLOWS = Claim.of(
+                    "mirror-follows-changes", "the mirror follows new, changed and deleted children")
+            .calling("mirror(String path)");
+    private static final Claim CATCHES_UP = Claim.of(
+                    "mirror-catches-up", "the mirror catches up after a lost connection")
+            .after(FOLLOWS);
+    private static final Claim SURVIVES_EXPIRY = Claim.of(
+                    "mirror-survives-expiry", "the mirror goes on in a new session")
+            .after(FOLLOWS);
+    static final Claim NO_POLLING = Claim.of(
+                    "mirror-does-not-poll", "the mirror uses watches, and sends nothing in five idle seconds")
+            .after(FOLLOWS);
 
     public MissedEvents() {
         super(named("zookeeper/missed-events")
@@ -56,24 +73,33 @@ public final class MissedEvents extends Exercise {
                 .given(draw -> draw.word("stock", "/stock-").word("play", "/play-"))
                 .asks(SET_TWICE, CAME_AND_WENT, CHILD)
                 .znode("$stock/apples", "3")
-                .trial(1, MissedEvents::trial));
-    }
-
-    private static void trial(Trial trial) throws Exception {
-        experiment(trial);
-        trial.search(
-                Search.when(CONNECTED, run -> new Mirror(run).changesBetweenReads()),
-                Search.when(
-                                DISCONNECTED,
-                                run -> new Mirror(run).disconnectionWhileIdle(),
-                                run -> new Mirror(run).lostReads())
-                        .budget(18),
-                Search.when(
-                                EXPIRED,
-                                run -> new Mirror(run).expiryWhileIdle(),
-                                run -> new Mirror(run).expiryDuringReads())
-                        .budget(9),
-                Search.when(IDLE, run -> new Mirror(run).nothingChanges()).startedEarly());
+                .program(
+                        1,
+                        SETS_PREDICTED,
+                        SHORT_LIFE_PREDICTED,
+                        CHILD_PREDICTED,
+                        FOLLOWS,
+                        CATCHES_UP,
+                        SURVIVES_EXPIRY,
+                        NO_POLLING)
+                .script(MissedEvents::experiment)
+                .searches(
+                        FOLLOWS.holdsWhen("children change", run -> new MirrorScenarios(run).changesBetweenReads()),
+                        CATCHES_UP
+                                .holdsWhen(
+                                        "the connection is lost",
+                                        run -> new MirrorScenarios(run).disconnectionWhileIdle(),
+                                        run -> new MirrorScenarios(run).lostReads())
+                                .budget(18),
+                        SURVIVES_EXPIRY
+                                .holdsWhen(
+                                        "the session expires",
+                                        run -> new MirrorScenarios(run).expiryWhileIdle(),
+                                        run -> new MirrorScenarios(run).expiryDuringReads())
+                                .budget(9),
+                        NO_POLLING
+                                .holdsWhen("nothing changes", run -> new MirrorScenarios(run).nothingChanges())
+                                .startedEarly()));
     }
 
     private static void experiment(Trial trial) throws Exception {
@@ -111,43 +137,6 @@ public final class MissedEvents extends Exercise {
                             .map(event -> event.getType().name())
                             .toList());
         }
-    }
-
-    @Override
-    public List<Check> checks() {
-        String first = "mirror-follows-changes";
-        return List.of(
-                check(
-                        "two-sets-were-predicted",
-                        "you predicted the events of two missed sets",
-                        e -> predicted(e, SET_TWICE, "the server sees only that the value has changed")),
-                check(
-                        "short-life-was-predicted",
-                        "you predicted the events of a znode that came and went",
-                        e -> predicted(
-                                e,
-                                CAME_AND_WENT,
-                                "the znode is missing as before, and the server keeps no record of it")),
-                check(
-                        "child-was-predicted",
-                        "you predicted the events of a child that came and went",
-                        e -> predicted(e, CHILD, "the list is the same, but the parent's pZxid has grown")),
-                check(
-                        first,
-                        "the mirror follows new, changed and deleted children",
-                        Checks.callable("mirror(String path)", Checks.completes(CONNECTED))),
-                check(
-                                "mirror-catches-up",
-                                "the mirror catches up after a lost connection",
-                                Checks.completes(DISCONNECTED))
-                        .after(first),
-                check("mirror-survives-expiry", "the mirror goes on in a new session", Checks.completes(EXPIRED))
-                        .after(first),
-                check(
-                                NO_POLLING,
-                                "the mirror uses watches, and sends nothing in five idle seconds",
-                                Checks.completes(IDLE))
-                        .after(first));
     }
 
     private static Verdict predicted(Evidence evidence, Question<Long> question, String why) {

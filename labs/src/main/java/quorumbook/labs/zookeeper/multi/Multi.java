@@ -2,31 +2,36 @@ package quorumbook.labs.zookeeper.multi;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import quorumbook.labs.Check;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** A transfer between two accounts as one transaction, while another client changes what the transfer has read. */
 public final class Multi extends Exercise {
-    private static final String PLAIN = "nothing else happens";
-    private static final String REFUSED = "the money is lacking or the bank is closed";
-    private static final String ATOMIC = "a transfer succeeds";
-    private static final String PAID = "another client writes meanwhile";
-    private static final String RACE = "two clients transfer at once";
-    private static final String EMPTIED = "another client empties the source meanwhile";
-    private static final String CLOSED = "another client closes the bank meanwhile";
-
     private static final String FROM = "checking";
     private static final String TO = "savings";
     private static final int AMOUNT = 20;
     private static final int CONFLICTS = 25;
+
+    private static final Claim WORKS = Claim.of("transfer-works", "a transfer moves the money, or is refused")
+            .calling("boolean transfer(String bank, String from, String to, int amount)");
+    private static final Claim ONE_TRANSACTION = Claim.of(
+                    "transfer-is-one-transaction", "both balances and the journal change in one transaction")
+            .after(WORKS);
+    private static final Claim NO_LOST_UPDATE = Claim.of(
+                    "no-update-is-lost", "a transfer succeeds beside another client's payment")
+            .after(ONE_TRANSACTION);
+    private static final Claim NO_OVERDRAFT = Claim.of(
+                    "no-account-is-overdrawn", "a transfer is refused if the money has gone meanwhile")
+            .after(ONE_TRANSACTION);
+    private static final Claim STAYS_CLOSED = Claim.of(
+                    "closed-bank-stays-unchanged", "a transfer is refused if the bank closes meanwhile")
+            .after(ONE_TRANSACTION);
 
     public Multi() {
         super(named("zookeeper/multi")
@@ -36,15 +41,23 @@ public final class Multi extends Exercise {
                 .znode("$bank/checking", "100")
                 .znode("$bank/savings", "50")
                 .znode("$bank/journal", "")
-                .search(
-                        2,
-                        Search.when(PLAIN, Multi::plain),
-                        Search.when(REFUSED, Multi::refused),
-                        Search.when(ATOMIC, Multi::atomic),
-                        Search.when(PAID, Multi::payments).budget(21),
-                        Search.when(RACE, Multi::race).budget(4),
-                        Search.when(EMPTIED, Multi::emptied).budget(12),
-                        Search.when(CLOSED, Multi::closed).budget(12)));
+                .program(2, WORKS, ONE_TRANSACTION, NO_LOST_UPDATE, NO_OVERDRAFT, STAYS_CLOSED)
+                .searches(
+                        WORKS.holdsWhen("nothing else happens", Multi::plain),
+                        WORKS.holdsWhen("the money is lacking or the bank is closed", Multi::refused),
+                        ONE_TRANSACTION.holdsWhen("a transfer succeeds", Multi::atomic),
+                        NO_LOST_UPDATE
+                                .holdsWhen("another client writes meanwhile", Multi::payments)
+                                .budget(21),
+                        NO_LOST_UPDATE
+                                .holdsWhen("two clients transfer at once", Multi::race)
+                                .budget(4),
+                        NO_OVERDRAFT
+                                .holdsWhen("another client empties the source meanwhile", Multi::emptied)
+                                .budget(12),
+                        STAYS_CLOSED
+                                .holdsWhen("another client closes the bank meanwhile", Multi::closed)
+                                .budget(12)));
     }
 
     /** The same transfer twice, and then a whole balance in the other direction. */
@@ -142,34 +155,5 @@ public final class Multi extends Exercise {
             bank.book(FROM, TO, AMOUNT);
         }
         bank.expectState(succeeds.get(), result);
-    }
-
-    @Override
-    public List<Check> checks() {
-        String atomic = "transfer-is-one-transaction";
-        return List.of(
-                check(
-                        "transfer-works",
-                        "a transfer moves the money, or is refused",
-                        Checks.callable(
-                                "boolean transfer(String bank, String from, String to, int amount)",
-                                Checks.completes(PLAIN, REFUSED))),
-                check(atomic, "both balances and the journal change in one transaction", Checks.completes(ATOMIC))
-                        .after("transfer-works"),
-                check(
-                                "no-update-is-lost",
-                                "a transfer succeeds beside another client's payment",
-                                Checks.completes(PAID, RACE))
-                        .after(atomic),
-                check(
-                                "no-account-is-overdrawn",
-                                "a transfer is refused if the money has gone meanwhile",
-                                Checks.completes(EMPTIED))
-                        .after(atomic),
-                check(
-                                "closed-bank-stays-unchanged",
-                                "a transfer is refused if the bank closes meanwhile",
-                                Checks.completes(CLOSED))
-                        .after(atomic));
     }
 }

@@ -3,41 +3,45 @@ package quorumbook.labs.zookeeper.naming;
 import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
-import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.kit.Case;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
 /** A naming service: unique ids, and a directory that lists only living servers. */
 public final class Naming extends Exercise {
-    static final String UNIQUE = "ids-are-unique";
-    static final String REGISTERED = "registered-after-a-lost-request";
-
-    private static final String FIRST = "one server registers";
-    private static final String RACE = "two servers register at once";
-    private static final String CRASH = "servers crash";
-    private static final String LOST_REPLY = "a reply is lost";
-    private static final String LOST_REQUEST = "a request is lost";
-
     /** The task does not ask for unlimited retries, and three are usual with Curator. */
     private static final int LOSSES = 3;
+
+    private static final Claim WORKS = Claim.of("register-and-lookup-work", "lookup finds a server that has registered")
+            .calling("String register(String service, String address) and List<String> lookup(String service)");
+    static final Claim UNIQUE =
+            Claim.of("ids-are-unique", "no id is ever given out twice").after(WORKS);
+    private static final Claim LISTS_THE_LIVING = Claim.of(
+                    "lookup-lists-the-living", "lookup lists only the living servers")
+            .after(WORKS);
+    private static final Claim ONE_ENTRY = Claim.of(
+                    "one-entry-after-a-lost-reply", "a lost reply leaves no second entry")
+            .after(LISTS_THE_LIVING);
+    static final Claim REGISTERED = Claim.of(
+                    "registered-after-a-lost-request", "a server whose create never arrived is registered all the same")
+            .after(LISTS_THE_LIVING);
 
     public Naming() {
         super(named("zookeeper/naming")
                 .revision(2)
                 .given(draw -> draw.word("service", "/orders-"))
                 .znode("$service", "")
-                .search(
-                        4,
-                        Search.when(FIRST, Naming::oneServer),
-                        Search.when(RACE, Naming::race),
-                        Search.when(CRASH, Naming::crashDuringLookup, Naming::restart),
-                        Search.when(LOST_REPLY, run -> loss(run, lostReply())),
-                        Search.when(LOST_REQUEST, run -> loss(run, lostRequest()))));
+                .program(4, WORKS, UNIQUE, LISTS_THE_LIVING, ONE_ENTRY, REGISTERED)
+                .searches(
+                        WORKS.holdsWhen("one server registers", Naming::oneServer),
+                        UNIQUE.holdsWhen("two servers register at once", Naming::race),
+                        LISTS_THE_LIVING
+                                .holdsWhen("servers crash", Naming::crashDuringLookup, Naming::restart)
+                                .alsoTests(UNIQUE),
+                        ONE_ENTRY.holdsWhen("a reply is lost", run -> loss(run, lostReply())),
+                        REGISTERED.holdsWhen("a request is lost", run -> loss(run, lostRequest()))));
     }
 
     private static void oneServer(Case run) throws Exception {
@@ -88,35 +92,5 @@ public final class Naming extends Exercise {
         run.stopDisturbing();
         directory.expectOneEntryEach();
         directory.expectTheLiving();
-    }
-
-    @Override
-    public List<Check> checks() {
-        String first = "register-and-lookup-work";
-        String living = "lookup-lists-the-living";
-        return List.of(
-                check(
-                        first,
-                        "lookup finds a server that has registered",
-                        Checks.callable(
-                                "String register(String service, String address) and List<String> lookup(String service)",
-                                Checks.completes(FIRST))),
-                check(
-                                UNIQUE,
-                                "no id is ever given out twice",
-                                Checks.completes(RACE).and(Checks.testedIn(CRASH)))
-                        .after(first),
-                check(living, "lookup lists only the living servers", Checks.completes(CRASH))
-                        .after(first),
-                check(
-                                "one-entry-after-a-lost-reply",
-                                "a lost reply leaves no second entry",
-                                Checks.completes(LOST_REPLY))
-                        .after(living),
-                check(
-                                REGISTERED,
-                                "a server whose create never arrived is registered all the same",
-                                Checks.completes(LOST_REQUEST))
-                        .after(living));
     }
 }

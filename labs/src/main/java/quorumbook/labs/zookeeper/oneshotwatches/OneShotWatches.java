@@ -1,42 +1,51 @@
 package quorumbook.labs.zookeeper.oneshotwatches;
 
-import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.history.Given;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
 
 /** A watch fires once. The learner's {@code follow(path)} must still end up with the newest value, without polling. */
 public final class OneShotWatches extends Exercise {
-    static final String ONE_WATCH = "one-watch-is-set";
-    static final String NEWEST = "newest-value-is-reported";
-    static final String VALUES_WERE_READ = "values-were-read";
-    static final String NO_POLLING = "asks-only-when-told";
-
-    private static final String START = "follow starts";
-    private static final String CHANGES = "the value changes";
-    private static final String GAP = "the value changes between two requests";
-    private static final String REPORT = "the value changes during a report";
-    private static final String IDLE = "nothing changes";
-    private static final String BURSTS = "the value changes many times";
+    private static final Claim FIRST_VALUE = Claim.of(
+                    "first-value-is-reported", "follow(path) runs and reports the value that it finds")
+            .calling("follow(String path)");
+    static final Claim ONE_WATCH = Claim.of("one-watch-is-set", "one watch is on the znode after each change")
+            .after(FIRST_VALUE);
+    private static final Claim NO_GAP = Claim.of(
+                    "no-write-is-missed-between-requests",
+                    "a write between your read and your next request is not missed")
+            .after(FIRST_VALUE);
+    static final Claim NEWEST = Claim.of("newest-value-is-reported", "the last value reported is the last one written")
+            .after(FIRST_VALUE);
+    static final Claim VALUES_WERE_READ = Claim.of(
+                    "values-were-read", "you report only what you have read, in the order of the writes")
+            .after(FIRST_VALUE);
+    static final Claim NO_POLLING = Claim.of("asks-only-when-told", "the program waits for watches and does not poll")
+            .after(FIRST_VALUE);
 
     public OneShotWatches() {
         super(named("zookeeper/one-shot-watches")
                 .revision(2)
                 .given(OneShotWatches::draw)
                 .znode("$price", "$first")
-                .search(
-                        1,
-                        Search.when(START, run -> new Follower(run).firstValue()),
-                        Search.when(CHANGES, run -> new Follower(run).singleWrites()),
-                        Search.when(GAP, run -> new Follower(run).writesBetweenRequests())
+                .program(1, FIRST_VALUE, ONE_WATCH, NO_GAP, NEWEST, VALUES_WERE_READ, NO_POLLING)
+                .searches(
+                        FIRST_VALUE.holdsWhen("follow starts", run -> new FollowScenarios(run).firstValue()),
+                        ONE_WATCH.holdsWhen("the value changes", run -> new FollowScenarios(run).singleWrites()),
+                        NO_GAP.holdsWhen(
+                                        "the value changes between two requests",
+                                        run -> new FollowScenarios(run).writesBetweenRequests())
                                 .budget(15),
-                        Search.when(REPORT, run -> new Follower(run).writesDuringReports())
+                        NEWEST.holdsWhen(
+                                        "the value changes during a report",
+                                        run -> new FollowScenarios(run).writesDuringReports())
+                                .alsoTests(VALUES_WERE_READ)
                                 .budget(6),
-                        Search.when(IDLE, run -> new Follower(run).nothingChanges())
+                        NO_POLLING
+                                .holdsWhen("nothing changes", run -> new FollowScenarios(run).nothingChanges())
                                 .startedEarly(),
-                        Search.when(BURSTS, run -> new Follower(run).bursts())));
+                        NEWEST.holdsWhen("the value changes many times", run -> new FollowScenarios(run).bursts())
+                                .alsoTests(VALUES_WERE_READ, NO_POLLING)));
     }
 
     private static Given.Drawing draw(Given.Drawing draw) {
@@ -45,34 +54,5 @@ public final class OneShotWatches extends Exercise {
                 .number("cents", 10, 99)
                 .done();
         return Given.from(drawn.seed()).put("price", drawn.value("price")).put("first", drawn.fill("$whole.$cents"));
-    }
-
-    @Override
-    public List<Check> checks() {
-        String first = "first-value-is-reported";
-        return List.of(
-                check(
-                        first,
-                        "follow(path) runs and reports the value that it finds",
-                        Checks.callable("follow(String path)", Checks.completes(START))),
-                check(ONE_WATCH, "one watch is on the znode after each change", Checks.completes(CHANGES))
-                        .after(first),
-                check(
-                                "no-write-is-missed-between-requests",
-                                "a write between your read and your next request is not missed",
-                                Checks.completes(GAP))
-                        .after(first),
-                check(NEWEST, "the last value reported is the last one written", Checks.completes(REPORT, BURSTS))
-                        .after(first),
-                check(
-                                VALUES_WERE_READ,
-                                "you report only what you have read, in the order of the writes",
-                                Checks.testedIn(REPORT, BURSTS))
-                        .after(first),
-                check(
-                                NO_POLLING,
-                                "the program waits for watches and does not poll",
-                                Checks.completes(IDLE).and(Checks.testedIn(BURSTS)))
-                        .after(first));
     }
 }

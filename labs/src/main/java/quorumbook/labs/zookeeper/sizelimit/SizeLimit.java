@@ -1,27 +1,16 @@
 package quorumbook.labs.zookeeper.sizelimit;
 
-import java.util.List;
-import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.kit.AnswerType;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Search;
-import quorumbook.labs.kit.Trial;
 
 /** The limit of about 1 MB on a packet, and a larger document that is stored as chunks and a manifest. */
 public final class SizeLimit extends Exercise {
-    static final String SIGNATURES = "void store(String path, byte[] document) and byte[] load(String path)";
-
-    private static final String IN_TURN = "documents are stored and loaded in turn";
-    private static final String STORE_PAUSED = "store is paused after a write";
-    private static final String LOAD_PAUSED = "the document is replaced during a load";
-    private static final String BOTH_PAUSED = "load and store overlap";
-    private static final String OFTEN = "the document is replaced again and again";
-    private static final String MANY = "five documents were stored";
-
     /** The cases share JVMs, which have 128 MB in the sandbox. */
     private static final int PARALLELISM = 4;
 
@@ -32,6 +21,22 @@ public final class SizeLimit extends Exercise {
     private static final Question<Long> LARGEST_VALUE = new Question<>(
             "largest-value", "How many bytes can setData write to the lesson's znode at most?", AnswerType.number());
 
+    private static final Claim ERROR_PREDICTED = Claim.of(
+            "error-was-predicted", "you predicted what a client sees beyond the limit", SizeLimit::errorWasPredicted);
+    private static final Claim LARGEST_PREDICTED =
+            Claim.of("largest-value-was-predicted", "you predicted the largest value", SizeLimit::largestWasPredicted);
+    private static final Claim LOADED = Claim.of(
+                    "document-is-loaded", "another client loads the document that was stored")
+            .calling("void store(String path, byte[] document) and byte[] load(String path)");
+    private static final Claim WHOLE_DURING_STORE = Claim.of(
+                    "load-works-during-a-store", "load returns a whole document while store is half done")
+            .after(LOADED);
+    private static final Claim WHOLE_IF_REPLACED = Claim.of(
+                    "load-survives-a-replacement", "load returns a whole document although it is replaced meanwhile")
+            .after(WHOLE_DURING_STORE);
+    private static final Claim CLEANS_UP =
+            Claim.of("old-chunks-are-deleted", "old documents do not pile up").after(LOADED);
+
     public SizeLimit() {
         super(named("zookeeper/size-limit")
                 .revision(2)
@@ -41,23 +46,27 @@ public final class SizeLimit extends Exercise {
                 .asks(TOO_LARGE, LARGEST_VALUE)
                 .znode("$blob", "")
                 .znode("$doc", "")
-                .trial(2, SizeLimit::trial));
-    }
-
-    private static void trial(Trial trial) throws Exception {
-        PacketLimit.measure(trial, trial.given("blob"));
-        trial.closeAtEnd(() -> ServerMemory.free(trial));
-        trial.search(
-                Search.when(IN_TURN, DocumentScenarios::inTurn),
-                Search.when(STORE_PAUSED, DocumentScenarios::storePaused),
-                Search.when(LOAD_PAUSED, DocumentScenarios::replacedTwice)
-                        .budget(7)
-                        .parallelism(PARALLELISM),
-                Search.when(BOTH_PAUSED, DocumentScenarios::bothPaused)
-                        .budget(16)
-                        .parallelism(PARALLELISM),
-                Search.when(OFTEN, DocumentScenarios::replacedOften).budget(3),
-                Search.when(MANY, DocumentScenarios::manyStores));
+                .program(
+                        2, ERROR_PREDICTED, LARGEST_PREDICTED, LOADED, WHOLE_DURING_STORE, WHOLE_IF_REPLACED, CLEANS_UP)
+                .script(trial -> {
+                    PacketLimit.measure(trial, trial.given("blob"));
+                    trial.closeAtEnd(() -> ServerMemory.free(trial));
+                })
+                .searches(
+                        LOADED.holdsWhen("documents are stored and loaded in turn", DocumentScenarios::inTurn),
+                        WHOLE_DURING_STORE.holdsWhen("store is paused after a write", DocumentScenarios::storePaused),
+                        WHOLE_IF_REPLACED
+                                .holdsWhen("the document is replaced during a load", DocumentScenarios::replacedTwice)
+                                .budget(7)
+                                .parallelism(PARALLELISM),
+                        WHOLE_IF_REPLACED
+                                .holdsWhen("load and store overlap", DocumentScenarios::bothPaused)
+                                .budget(16)
+                                .parallelism(PARALLELISM),
+                        WHOLE_IF_REPLACED
+                                .holdsWhen("the document is replaced again and again", DocumentScenarios::replacedOften)
+                                .budget(3),
+                        CLEANS_UP.holdsWhen("five documents were stored", DocumentScenarios::manyStores)));
     }
 
     /**
@@ -69,36 +78,15 @@ public final class SizeLimit extends Exercise {
         return 2048;
     }
 
-    @Override
-    public List<Check> checks() {
-        String loaded = "document-is-loaded";
-        String duringStore = "load-works-during-a-store";
-        return List.of(
-                check("error-was-predicted", "you predicted what a client sees beyond the limit", e -> {
-                    String seen = e.get(PacketLimit.BEYOND);
-                    return TOO_LARGE.answer(e).compare(seen, "{0}: the server closed the connection", seen);
-                }),
-                check("largest-value-was-predicted", "you predicted the largest value", e -> {
-                    long largest = e.get(PacketLimit.LARGEST);
-                    return LARGEST_VALUE
-                            .answer(e)
-                            .compare(largest, "{0} bytes were written, and one more was too many", largest);
-                }),
-                check(
-                        loaded,
-                        "another client loads the document that was stored",
-                        Checks.callable(SIGNATURES, Checks.completes(IN_TURN))),
-                check(
-                                duringStore,
-                                "load returns a whole document while store is half done",
-                                Checks.completes(STORE_PAUSED))
-                        .after(loaded),
-                check(
-                                "load-survives-a-replacement",
-                                "load returns a whole document although it is replaced meanwhile",
-                                Checks.completes(LOAD_PAUSED, BOTH_PAUSED, OFTEN))
-                        .after(duringStore),
-                check("old-chunks-are-deleted", "old documents do not pile up", Checks.completes(MANY))
-                        .after(loaded));
+    private static Verdict errorWasPredicted(Evidence evidence) {
+        String seen = evidence.get(PacketLimit.BEYOND);
+        return TOO_LARGE.answer(evidence).compare(seen, "{0}: the server closed the connection", seen);
+    }
+
+    private static Verdict largestWasPredicted(Evidence evidence) {
+        long largest = evidence.get(PacketLimit.LARGEST);
+        return LARGEST_VALUE
+                .answer(evidence)
+                .compare(largest, "{0} bytes were written, and one more was too many", largest);
     }
 }

@@ -1,23 +1,15 @@
 package quorumbook.labs.zookeeper.sync;
 
-import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.ServerSettings;
-import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Search;
-import quorumbook.labs.kit.Trial;
 
 /** A read that sees other clients' writes, although its server lags behind the leader. */
 public final class Sync extends Exercise {
-    static final String NO_WRITE = "nothing-is-written";
-
-    private static final String UP_TO_DATE = "the follower is up to date";
-    private static final String LAGS = "the follower lags";
     private static final NodeId LEADER = NodeId.zk(2);
 
     /** An isolated follower keeps serving, and its clients keep their sessions, for longer than a call may take. */
@@ -25,6 +17,14 @@ public final class Sync extends Exercise {
             .with("syncLimit", 60)
             .with("minSessionTimeout", 60_000)
             .with("maxSessionTimeout", 60_000);
+
+    private static final Claim WORKS = Claim.of(
+                    "read-works", "readLatest returns the data, or null for a missing znode")
+            .calling("String readLatest(String path)");
+    private static final Claim NEVER_STALE = Claim.of("read-is-never-stale", "readLatest sees every acknowledged write")
+            .after(WORKS);
+    static final Claim NO_WRITE =
+            Claim.of("nothing-is-written", "readLatest writes no znode").after(WORKS);
 
     public Sync() {
         super(named("zookeeper/sync")
@@ -35,27 +35,20 @@ public final class Sync extends Exercise {
                     Ensembles.start(bench.cluster(), LEADER, NodeId.zk(3));
                 })
                 .znode("$price", "10")
-                .trial(1, Sync::search));
-    }
-
-    private static void search(Trial trial) throws Exception {
-        LaggingFollower follower = LaggingFollower.in(trial);
-        trial.search(
-                Search.when(UP_TO_DATE, follower::upToDate, follower::emptyData, follower::exactText),
-                Search.when(LAGS, follower::lagging).parallelism(1));
-    }
-
-    @Override
-    public List<Check> checks() {
-        String works = "read-works";
-        return List.of(
-                check(
-                        works,
-                        "readLatest returns the data, or null for a missing znode",
-                        Checks.callable("String readLatest(String path)", Checks.completes(UP_TO_DATE))),
-                check("read-is-never-stale", "readLatest sees every acknowledged write", Checks.completes(LAGS))
-                        .after(works),
-                check(NO_WRITE, "readLatest writes no znode", Checks.testedIn(UP_TO_DATE, LAGS))
-                        .after(works));
+                .program(1, WORKS, NEVER_STALE, NO_WRITE)
+                .script(trial -> trial.share(ReadScenarios.in(trial)))
+                .searches(
+                        WORKS.holdsWhen(
+                                        "the follower is up to date",
+                                        run -> run.shared(ReadScenarios.class).upToDate(run),
+                                        run -> run.shared(ReadScenarios.class).emptyData(run),
+                                        run -> run.shared(ReadScenarios.class).exactText(run))
+                                .alsoTests(NO_WRITE),
+                        NEVER_STALE
+                                .holdsWhen(
+                                        "the follower lags",
+                                        run -> run.shared(ReadScenarios.class).lagging(run))
+                                .alsoTests(NO_WRITE)
+                                .parallelism(1)));
     }
 }

@@ -296,7 +296,7 @@ class AcksTest {
         note(History.TRIAL, "0");
         seen(1, 3);
         note("min.insync.replicas", "2");
-        send(topic, AcksScenario.MANY);
+        send(topic, AcksScript.MANY);
         note("acknowledged in peace", "1000");
         note("end in peace", "returned");
     }
@@ -306,7 +306,7 @@ class AcksTest {
         sendAndRead(ReferenceProducers.topic("0", "0", number), lost.withZero());
         sendAndRead(ReferenceProducers.topic("1", "0", number), lost.withOne());
         sendAndRead(ReferenceProducers.topic("all", "0", number), lost.withAll());
-        read(topic, AcksScenario.MANY - lost.ofTheLearners());
+        read(topic, AcksScript.MANY - lost.ofTheLearners());
     }
 
     private void sendAndRead(String where, int lost) {

@@ -22,7 +22,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for the learner's cache. After each change its last report must match the tree. */
-final class Cache {
+final class CacheScenarios {
     private static final String CACHE = "cache";
     private static final int CHANGES_AFTER_THE_STOP = 6;
 
@@ -30,7 +30,7 @@ final class Cache {
     private final Model site;
     private final Worker worker;
 
-    Cache(Case run) throws Exception {
+    CacheScenarios(Case run) throws Exception {
         this.run = run;
         this.site = new Model(run, run.freshZnode("site"));
         this.worker = run.worker("cache");

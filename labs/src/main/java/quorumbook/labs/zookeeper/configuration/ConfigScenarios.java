@@ -21,7 +21,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for publishers and followers. The learner chooses the data's layout, so only their program reads and writes it. */
-final class Deployment {
+final class ConfigScenarios {
     private static final String CONFIG = "config";
     private static final int LOSSES = 6;
 
@@ -34,7 +34,7 @@ final class Deployment {
     /** The settings of each revision, as text. */
     private final List<String> published = new CopyOnWriteArrayList<>();
 
-    Deployment(Case run) throws Exception {
+    ConfigScenarios(Case run) throws Exception {
         this.run = run;
         this.path = run.freshZnode("config");
         this.publisher = run.worker("publisher");

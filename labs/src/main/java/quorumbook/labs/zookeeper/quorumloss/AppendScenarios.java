@@ -9,6 +9,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Search;
@@ -19,12 +20,11 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * The fault search that follows a real outage. To a client, a longer outage is more lost requests. The search has no check of its own, so
- * it charges every failure to a check.
+ * The fault search that follows a real outage. To a client, a longer outage is more lost requests.
  *
  * @param reader a client of the leader, which the workers use too, so that no read is stale
  */
-record Retries(NodeId leader, ZooKeeper reader) {
+record AppendScenarios(NodeId leader, ZooKeeper reader) {
     /** More than the usual limits of 3, 5, 10 and 20 attempts. */
     private static final int LOSSES = 22;
 
@@ -36,10 +36,7 @@ record Retries(NodeId leader, ZooKeeper reader) {
     private static final String RIVAL_ID = "reorder-1";
 
     Search search() {
-        return Search.when(
-                "append is tried with lost connections",
-                run -> run.charge(QuorumLoss.WAITS, () -> emptyLog(run)),
-                run -> run.charge(QuorumLoss.WAITS, () -> busyLog(run)));
+        return QuorumLoss.WAITS.holdsWhen("append is tried with lost connections", this::emptyLog, this::busyLog);
     }
 
     private void emptyLog(Case run) throws Exception {
@@ -93,7 +90,7 @@ record Retries(NodeId leader, ZooKeeper reader) {
     private void expectOnce(Case run, String log, String id) throws Exception {
         List<Znode> entries = new Subtree(TreeWalk.see(reader, log, run.bench().clock()))
                 .children().stream().filter(entry -> entry.data().equals(id)).toList();
-        String afterLoss = entries.isEmpty() ? QuorumLoss.WAITS : QuorumLoss.STORED_ONCE;
+        Claim afterLoss = entries.isEmpty() ? QuorumLoss.WAITS : QuorumLoss.STORED_ONCE;
         run.charge(
                 run.wasDisturbed() ? afterLoss : QuorumLoss.WORKS,
                 () -> run.expect(

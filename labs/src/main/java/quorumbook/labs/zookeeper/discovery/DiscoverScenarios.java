@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for the learner's client. After each change, {@code pick} must come to use exactly the servers that are online. */
-final class Client {
+final class DiscoverScenarios {
     private static final int LOSSES = 6;
 
     /** So many picks that a random choice misses one of five servers less than once in 10^18 runs. */
@@ -34,7 +34,7 @@ final class Client {
     private final Servers servers;
     private final Worker worker;
 
-    Client(Case run) throws Exception {
+    DiscoverScenarios(Case run) throws Exception {
         this.run = run;
         this.servers = new Servers(run);
         this.worker = run.worker("client");

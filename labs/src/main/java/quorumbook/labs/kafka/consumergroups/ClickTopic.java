@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** The topic of one case, and the lab's producer for it. A value such as {@code c42-p3-7} is at offset 7 of partition 3. */
-final class Clicks {
+final class ClickTopic {
     static final int PARTITIONS = 6;
 
     /** Far shorter than the interval of a timer that a program might commit on. */
@@ -36,7 +36,7 @@ final class Clicks {
     private final List<String> values = new ArrayList<>();
     private final List<Future<RecordMetadata>> sends = new ArrayList<>();
 
-    Clicks(Case run) throws Exception {
+    ClickTopic(Case run) throws Exception {
         this.topic = Topics.fresh(run, "case", PARTITIONS);
         this.stem = "c" + (10 + run.random().nextInt(90));
         this.producer = new KafkaProducer<>(

@@ -22,7 +22,7 @@ import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.probe.TopicRecord;
 
 /** The scenarios for the learner's consumer, on topics and a group of their own. */
-final class Payments {
+final class ConsumeScenarios {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 8;
 
@@ -55,7 +55,7 @@ final class Payments {
     private volatile boolean crashed;
 
     /** @param failures how often one record fails with a transient error; an invalid one then has one such error first */
-    Payments(Case run, int failures) throws Exception {
+    ConsumeScenarios(Case run, int failures) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "case", PARTITIONS);
         this.deadLetters = Topics.fresh(run, "dead", PARTITIONS);
@@ -105,20 +105,20 @@ final class Payments {
                 committed);
     }
 
-    Payments consumeAll() throws Exception {
+    ConsumeScenarios consumeAll() throws Exception {
         append(RECORDS);
         first.start(consume);
         awaitCommitted(() -> crashed);
         return this;
     }
 
-    Payments consumeMore() throws Exception {
+    ConsumeScenarios consumeMore() throws Exception {
         run.step("more records arrive", () -> append(PARTITIONS));
         awaitCommitted(() -> false);
         return this;
     }
 
-    Payments awaitEachRetry() throws Exception {
+    ConsumeScenarios awaitEachRetry() throws Exception {
         append(RECORDS);
         first.start(consume);
         BooleanSupplier over =
@@ -150,7 +150,7 @@ final class Payments {
                 .count();
     }
 
-    Payments crashAnywhere() throws Exception {
+    ConsumeScenarios crashAnywhere() throws Exception {
         Disturbance inHandler = Disturbance.changeAt("consumer 1 is killed inside this call of the handler", report -> {
                     group.forget(report.details());
                     // A commit that the program has sent without waiting arrives in this time.
@@ -194,7 +194,7 @@ final class Payments {
     }
 
     /** It waits, so that a program that commits too early fails where that loses a record: in a crash. */
-    Payments expectProcessedOrParked() throws Exception {
+    ConsumeScenarios expectProcessedOrParked() throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
                 this::lost,
@@ -254,7 +254,7 @@ final class Payments {
     }
 
     private void append(int count) throws Exception {
-        Topics.append(run.bench(), topic, PARTITIONS, VALUES.subList(written, written + count), Payments::key);
+        Topics.append(run.bench(), topic, PARTITIONS, VALUES.subList(written, written + count), ConsumeScenarios::key);
         written += count;
     }
 

@@ -27,7 +27,7 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 
 /** The learner's program sends without faults. Then the leader is killed in several rounds, until a reported record is lost. */
-final class AcksScenario {
+final class AcksScript {
     static final int MANY = 1000;
 
     static final Note<String> MINIMUM = Note.text("min.insync.replicas");
@@ -49,7 +49,7 @@ final class AcksScenario {
     private final ReplicaProbe replicas;
     private final String topic;
 
-    AcksScenario(Trial trial) {
+    AcksScript(Trial trial) {
         this.trial = trial;
         this.bench = trial.bench();
         this.replicas = new ReplicaProbe(bench);
@@ -69,7 +69,7 @@ final class AcksScenario {
                     .last()
                     .ifPresent(minimum -> trial.note(MINIMUM, minimum));
         }
-        trial.continueIf(trial.passes("topic-keeps-three-copies"));
+        trial.continueIf(trial.holds(Acks.TOPIC));
         awaitInSync(List.of(topic));
         Map<TopicPartition, Long> begins = TopicProbe.ends(bench.admin(), seen);
         trial.continueIf(sendsWithoutFaults());

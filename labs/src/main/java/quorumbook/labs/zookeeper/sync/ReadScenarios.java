@@ -31,7 +31,7 @@ import quorumbook.labs.program.Reach;
  * @param writer a client of the leader
  * @param witness a client of the follower, which proves that it lags
  */
-record LaggingFollower(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
+record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
     private static final String MISSING = "null";
     private static final Pattern OUTSTANDING = Pattern.compile("Outstanding: [1-9]");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -39,12 +39,12 @@ record LaggingFollower(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
     /** A request that the follower answers by itself is not outstanding for so many intervals in a row. */
     private static final int LOOKS = 4;
 
-    static LaggingFollower in(Trial trial) throws Exception {
+    static ReadScenarios in(Trial trial) throws Exception {
         Cluster cluster = trial.cluster();
         Ensembles.repair(cluster);
         NodeId leader = Ensembles.awaitLeader(cluster);
         NodeId follower = NodeId.zk(leader.number() == 1 ? 2 : 1);
-        return new LaggingFollower(
+        return new ReadScenarios(
                 follower,
                 trial.client(cluster.client(leader).toString()),
                 trial.client(cluster.client(follower).toString()));
@@ -171,7 +171,7 @@ record LaggingFollower(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
 
     private static void expectNoWrite(Case run, Worker reader) throws Exception {
         List<String> writes = run.requests(reader).stream()
-                .filter(LaggingFollower::isWrite)
+                .filter(ReadScenarios::isWrite)
                 .map(Event.Requested::operation)
                 .distinct()
                 .toList();

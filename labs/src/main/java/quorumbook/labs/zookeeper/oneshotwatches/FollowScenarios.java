@@ -17,7 +17,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.SessionProbe;
 
 /** The scenarios for the learner's {@code follow}. Every rule of the task is checked after each change. */
-final class Follower {
+final class FollowScenarios {
     private static final String VALUE = "value";
     private static final int BURSTS = 45;
 
@@ -29,7 +29,7 @@ final class Follower {
     private final String path;
     private final Worker worker;
 
-    Follower(Case run) throws Exception {
+    FollowScenarios(Case run) throws Exception {
         this.run = run;
         this.path = run.freshZnode("price", nextValue());
         this.worker = run.worker("follower");

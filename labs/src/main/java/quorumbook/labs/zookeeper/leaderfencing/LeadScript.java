@@ -12,7 +12,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** Three terms: the first leader is paused in the middle of a write and loses its session, and the second crashes. */
-final class Terms {
+final class LeadScript {
     static final String ALONE = "one candidate runs";
     static final String JOINED = "two more candidates join";
     static final String PAUSED = "the leader is paused until its session has expired";
@@ -35,7 +35,7 @@ final class Terms {
     private final Storage storage;
     private final List<Worker> candidates;
 
-    Terms(Trial trial) {
+    LeadScript(Trial trial) {
         this.trial = trial;
         this.storage = new Storage(trial);
         this.candidates = trial.workers("candidate", 3);
@@ -105,9 +105,9 @@ final class Terms {
         Optional<Worker> third = awaitLeader(
                 others.stream().filter(other -> !other.equals(second.get())).toList());
         if (third.isPresent()
-                && trial.passes(LeaderFencing.ONE_LEADER, LeaderFencing.ONE_TOKEN, LeaderFencing.STEPS_DOWN)) {
+                && trial.holds(LeaderFencing.ONE_LEADER, LeaderFencing.ONE_TOKEN, LeaderFencing.STEPS_DOWN)) {
             trial.closeWorkers();
-            Succession.search(trial);
+            LeadScenarios.search(trial);
         }
     }
 

@@ -20,7 +20,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 
 /** The scenarios for the learner's worker, on a topic and a group of their own. Each task is named after its offset. */
-final class Tasks {
+final class WorkScenarios {
     private static final int BATCH = 5;
     private static final int ATTEMPTS = 5;
 
@@ -34,7 +34,7 @@ final class Tasks {
     private final List<String> tasks = new ArrayList<>();
     private volatile boolean crashed;
 
-    Tasks(Case run) throws Exception {
+    WorkScenarios(Case run) throws Exception {
         this.run = run;
         this.workers = new WorkerGroup(run, run.unique(run.given("topic")));
         this.group = ShareGroup.create(run, workers.id());

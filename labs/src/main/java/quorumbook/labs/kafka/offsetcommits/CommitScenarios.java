@@ -18,7 +18,7 @@ import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.program.Report;
 
 /** The scenarios for one of the learner's two consumers, on a topic and a group of their own. */
-final class Orders {
+final class CommitScenarios {
     /** Both differ from the round numbers after which a program might commit. */
     private static final int FIRST_BATCH = 4;
 
@@ -43,7 +43,7 @@ final class Orders {
 
     private volatile boolean crashed;
 
-    Orders(Case run, String method) throws Exception {
+    CommitScenarios(Case run, String method) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "case", 1);
         this.group = new WorkerGroup(run, topic);
@@ -55,7 +55,7 @@ final class Orders {
                 .toList();
     }
 
-    Orders process() throws Exception {
+    CommitScenarios process() throws Exception {
         start();
         append(FIRST_BATCH, RECORDS);
         group.awaitProcessed(values.subList(0, RECORDS), () -> crashed);
@@ -69,7 +69,7 @@ final class Orders {
         group.awaitProcessed(values.subList(0, FIRST_BATCH), () -> crashed);
     }
 
-    Orders crashAnywhere() throws Exception {
+    CommitScenarios crashAnywhere() throws Exception {
         run.disturb(
                 first,
                 Disturbance.changeAt(
@@ -87,7 +87,7 @@ final class Orders {
     }
 
     /** A timer, or another thread that polls on, gets the time to commit too much. */
-    Orders crashAfterASlowRecord() throws Exception {
+    CommitScenarios crashAfterASlowRecord() throws Exception {
         Predicate<Report> isRecord = report -> report.what().equals(PROCESSED);
         start();
         first.holdAt(isRecord);
@@ -125,7 +125,7 @@ final class Orders {
     }
 
     /** The new record shows when the successor has passed all that it is going to repeat. */
-    private Orders startSuccessor() throws Exception {
+    private CommitScenarios startSuccessor() throws Exception {
         if (crashed) {
             append(RECORDS, RECORDS + 1);
             run.step(
@@ -136,7 +136,7 @@ final class Orders {
         return this;
     }
 
-    Orders expectNextOffsetCommitted() throws Exception {
+    CommitScenarios expectNextOffsetCommitted() throws Exception {
         group.await("the committed offset", Integer.toString(RECORDS), COMMIT_TIMEOUT, this::committed);
         return this;
     }

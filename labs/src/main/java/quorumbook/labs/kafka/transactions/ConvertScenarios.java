@@ -28,7 +28,7 @@ import quorumbook.labs.probe.GroupStatus;
 import quorumbook.labs.probe.TopicProbe;
 
 /** The scenarios for one instance of the learner's service and its replacement, on topics and a group of their own. */
-final class Pipeline {
+final class ConvertScenarios {
     private static final int PARTITIONS = 2;
     private static final int BATCH = 4;
     private static final int MAX_BATCH_BYTES = 1000;
@@ -51,7 +51,7 @@ final class Pipeline {
     private final List<String> values = new ArrayList<>();
     private volatile boolean interrupted;
 
-    Pipeline(Case run, String name) throws Exception {
+    ConvertScenarios(Case run, String name) throws Exception {
         this.run = run;
         this.input = Topics.fresh(run, name, PARTITIONS);
         this.output = Topics.fresh(
@@ -61,18 +61,18 @@ final class Pipeline {
         this.convert = Call.of("convert", input, output, group.id(), input + "-instance");
     }
 
-    Pipeline start() throws Exception {
+    ConvertScenarios start() throws Exception {
         append();
         first.start(convert);
         return awaitCommitted();
     }
 
-    Pipeline convertMore() throws Exception {
+    ConvertScenarios convertMore() throws Exception {
         append();
         return awaitCommitted();
     }
 
-    Pipeline convertSteadyInput() throws Exception {
+    ConvertScenarios convertSteadyInput() throws Exception {
         List<Long> before = group.committed(input, PARTITIONS);
         run.await(
                 COMMIT_TIMEOUT,
@@ -89,7 +89,7 @@ final class Pipeline {
         return awaitCommitted();
     }
 
-    Pipeline abortAnInput() throws Exception {
+    ConvertScenarios abortAnInput() throws Exception {
         try (var producer = Topics.producer(run.bench(), Map.of("transactional.id", input + "-lab"))) {
             producer.initTransactions();
             producer.beginTransaction();
@@ -103,7 +103,7 @@ final class Pipeline {
         return this;
     }
 
-    Pipeline refuseAResult() throws Exception {
+    ConvertScenarios refuseAResult() throws Exception {
         // Random, so that it is too large with compression too.
         byte[] large = new byte[2 * MAX_BATCH_BYTES];
         run.random().nextBytes(large);
@@ -140,7 +140,7 @@ final class Pipeline {
         return replace();
     }
 
-    Pipeline crashAnywhere() throws Exception {
+    ConvertScenarios crashAnywhere() throws Exception {
         Trial.Action crash = () -> {
             interrupted = true;
             group.crash(first, member -> true);
@@ -158,7 +158,7 @@ final class Pipeline {
     }
 
     /** A worker of a case shares its JVM and cannot be frozen. To the broker, holding all of its traffic is the same. */
-    Pipeline pauseAnywhere() throws Exception {
+    ConvertScenarios pauseAnywhere() throws Exception {
         Fault pause = new Fault.ClientsDelayed(first.link(NodeId.kafka(1)), Duration.ofHours(1));
         run.disturb(
                 first,
@@ -206,7 +206,7 @@ final class Pipeline {
     }
 
     /** The new records show when the replacement has passed all that it is going to repeat. */
-    private Pipeline replace() throws Exception {
+    private ConvertScenarios replace() throws Exception {
         interrupted = false;
         append();
         run.step(
@@ -259,7 +259,7 @@ final class Pipeline {
         return all.stream().filter(each -> !others.contains(each)).toList();
     }
 
-    private Pipeline awaitCommitted() throws Exception {
+    private ConvertScenarios awaitCommitted() throws Exception {
         Admin admin = run.bench().admin();
         List<Long> ends =
                 TopicProbe.ends(
@@ -283,7 +283,7 @@ final class Pipeline {
 
     private void append(int partitions, List<String> batch) throws Exception {
         values.addAll(batch);
-        Topics.append(run.bench(), input, partitions, batch, Pipeline::key);
+        Topics.append(run.bench(), input, partitions, batch, ConvertScenarios::key);
     }
 
     private static String key(String value) {

@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for {@code readAll}, each on a topic that the lab has filled. */
-final class Reading {
+final class ReadAllScenarios {
     /** More than the default of max.poll.records, so one poll cannot return them all. */
     private static final int MANY = 600;
 
@@ -27,7 +27,7 @@ final class Reading {
     private final List<String> expected;
     private final Worker consumer;
 
-    private Reading(Case run, int count) throws Exception {
+    private ReadAllScenarios(Case run, int count) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "filled", 1);
         this.expected = values("order" + run.random().nextInt(1000), count);
@@ -36,13 +36,13 @@ final class Reading {
     }
 
     static void manyRecords(Case run) throws Exception {
-        Reading reading = new Reading(run, MANY);
+        ReadAllScenarios reading = new ReadAllScenarios(run, MANY);
         reading.start();
         reading.expectAllValues();
     }
 
     static void afterASlowJoin(Case run) throws Exception {
-        Reading reading = new Reading(run, FEW);
+        ReadAllScenarios reading = new ReadAllScenarios(run, FEW);
         run.step("the broker does not answer for 5.5 s, so the first polls are empty", reading::startWhileHeld);
         // A program may throw after a time limit of its own. It must not return too few values.
         if (reading.consumer.failure().isPresent()) {

@@ -17,7 +17,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
 /** The scenarios for {@code sendAll}. An instance stands for one call, with a topic of its own. */
-final class Sending {
+final class SendAllScenarios {
     private static final int COUNT = 4;
 
     /** Over half of the default batch.size, so that each record needs a request of its own. */
@@ -31,7 +31,7 @@ final class Sending {
     private final Call call;
     private final List<String> expected = new ArrayList<>();
 
-    private Sending(Case run, String purpose, String padding) throws Exception {
+    private SendAllScenarios(Case run, String purpose, String padding) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, purpose, 1);
         Map<String, String> records = new TreeMap<>();
@@ -46,7 +46,7 @@ final class Sending {
     static void twice(Case run) throws Exception {
         Worker producer = run.worker("producer");
         for (String purpose : List.of("first", "second")) {
-            Sending sending = new Sending(run, purpose, "");
+            SendAllScenarios sending = new SendAllScenarios(run, purpose, "");
             producer.call(sending.call);
             sending.expectRecords(sending.awaitRecords());
         }
@@ -54,12 +54,12 @@ final class Sending {
 
     static void slowly(Case run) throws Exception {
         Worker producer = run.worker("producer").prepare();
-        Sending timed = new Sending(run, "timed", "");
+        SendAllScenarios timed = new SendAllScenarios(run, "timed", "");
         long begun = System.nanoTime();
         producer.call(timed.call);
         Duration delay = EXTRA_DELAY.plusNanos(System.nanoTime() - begun);
         timed.awaitRecords();
-        new Sending(run, "slow", PADDING).delayARequest(producer, delay);
+        new SendAllScenarios(run, "slow", PADDING).delayARequest(producer, delay);
     }
 
     private void delayARequest(Worker producer, Duration delay) throws Exception {

@@ -9,19 +9,14 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
-import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
-import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 
-/**
- * The fault search that follows {@link Terms}. It has no check of its own, so each scenario charges every failure to a check. A leader
- * is held inside its first write, which keeps the examples short.
- */
-final class Succession {
+/** The fault search that follows {@link LeadScript}. A leader is held inside its first write, which keeps the examples short. */
+final class LeadScenarios {
     private static final String WRITE = "write";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int WRITES = 10;
@@ -36,24 +31,21 @@ final class Succession {
     private final Call lead;
     private final List<Worker> living = new CopyOnWriteArrayList<>();
 
-    private Succession(Case run, String path) {
+    private LeadScenarios(Case run) throws Exception {
         this.run = run;
-        this.lead = Call.of("lead", path);
+        this.lead = Call.of("lead", run.freshZnode("election"));
     }
 
     static void search(Trial trial) throws Exception {
         trial.search(
-                Search.when("a leader keeps writing", charging(LeaderFencing.LEADS, Succession::writeRate)),
-                Search.when("candidates crash", charging(LeaderFencing.TAKES_OVER, Succession::crashes))
+                LeaderFencing.LEADS.holdsWhen("a leader keeps writing", run -> new LeadScenarios(run).writeRate()),
+                LeaderFencing.TAKES_OVER
+                        .holdsWhen("candidates crash", run -> new LeadScenarios(run).crashes())
                         .budget(12),
-                Search.when(
-                                "a deposed leader outlives its successor",
-                                charging(LeaderFencing.TAKES_OVER, Succession::secondTerm))
+                LeaderFencing.TAKES_OVER
+                        .holdsWhen(
+                                "a deposed leader outlives its successor", run -> new LeadScenarios(run).secondTerm())
                         .startedEarly());
-    }
-
-    private static Search.Scenario charging(String check, Exercise.Step<Succession> scenario) {
-        return run -> run.charge(check, () -> scenario.run(new Succession(run, run.freshZnode("election"))));
     }
 
     private void writeRate() throws Exception {

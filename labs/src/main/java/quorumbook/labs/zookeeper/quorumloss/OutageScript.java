@@ -35,7 +35,7 @@ import quorumbook.labs.workload.TreeWalk;
  * Takes the majority away twice: for the predictions, and for the learner's program. Followers are paused and not killed, because the
  * leader then goes on for {@code syncLimit} ticks and logs a write that it cannot commit.
  */
-final class Outages {
+final class OutageScript {
     static final String EXPERIMENT = "one server fails, and then a second";
     static final String HEALTHY = "all servers run";
     static final String OUTAGE = "the majority is lost for a while";
@@ -54,7 +54,7 @@ final class Outages {
     private final Trial trial;
     private final Cluster cluster;
 
-    Outages(Trial trial) {
+    OutageScript(Trial trial) {
         this.trial = trial;
         this.cluster = trial.cluster();
     }
@@ -94,7 +94,7 @@ final class Outages {
         trial.bench().note(see(nextReader, log));
         if (survivedOutage()) {
             trial.closeWorkers();
-            trial.search(new Retries(next, nextReader).search());
+            trial.search(new AppendScenarios(next, nextReader).search());
         }
     }
 
@@ -121,7 +121,7 @@ final class Outages {
         });
     }
 
-    /** A program that opens a session for each call gets no write in flight here. {@link Retries} loses its reply instead. */
+    /** A program that opens a session for each call gets no write in flight here. {@link AppendScenarios} loses its reply instead. */
     private void interruptWrites(NodeId leader, String log, Worker first, Worker second) throws Exception {
         trial.during(
                 new Fault.Pause(follower(leader, 0)),

@@ -17,7 +17,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for two members and an observer. After each change the observer's last report must match the group. */
-final class Group {
+final class GroupScenarios {
     private static final String MEMBERS = "members";
 
     private final Case run;
@@ -27,7 +27,7 @@ final class Group {
     private final Member first;
     private final Member second;
 
-    Group(Case run) throws Exception {
+    GroupScenarios(Case run) throws Exception {
         this.run = run;
         this.path = run.freshZnode("group");
         this.observer = run.worker("observer");

@@ -18,7 +18,7 @@ import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
 /** The scenarios for {@code publish}. Each ends by comparing its topic with the values of all calls. */
-final class Payments {
+final class PublishScenarios {
     /** Longer than the starter file waits before it sends a record again. */
     static final Duration LATENESS = Duration.ofSeconds(4);
 
@@ -27,11 +27,11 @@ final class Payments {
     private final String topic;
     private final List<String> values = new ArrayList<>();
 
-    Payments(Case run) throws Exception {
+    PublishScenarios(Case run) throws Exception {
         this(run, run.worker("producer"), "case");
     }
 
-    private Payments(Case run, Worker producer, String purpose) throws Exception {
+    private PublishScenarios(Case run, Worker producer, String purpose) throws Exception {
         this.run = run;
         this.producer = producer;
         this.topic = Topics.fresh(run, purpose, 1);
@@ -39,8 +39,8 @@ final class Payments {
 
     static void twoTopics(Case run) throws Exception {
         Worker producer = run.worker("producer");
-        new Payments(run, producer, "first").publish(3).awaitRecords().expectEachOnceInOrder();
-        new Payments(run, producer, "second").publish(7).awaitRecords().expectEachOnceInOrder();
+        new PublishScenarios(run, producer, "first").publish(3).awaitRecords().expectEachOnceInOrder();
+        new PublishScenarios(run, producer, "second").publish(7).awaitRecords().expectEachOnceInOrder();
     }
 
     void delayAReply() throws Exception {
@@ -82,7 +82,7 @@ final class Payments {
         publish(3).expectEachOnceInOrder();
     }
 
-    private Payments publish(int count) throws Exception {
+    private PublishScenarios publish(int count) throws Exception {
         // The letter shows the order of the values, and the number differs between attempts.
         List<String> next = IntStream.range(values.size(), values.size() + count)
                 .mapToObj(index ->
@@ -95,7 +95,7 @@ final class Payments {
     }
 
     /** Only a held reply shows reliably that a program does not wait, so its records get time to arrive. */
-    private Payments awaitRecords() throws InterruptedException {
+    private PublishScenarios awaitRecords() throws InterruptedException {
         run.bench().patience().quiet(Worker.REACTION_TIMEOUT, () -> records().size() >= values.size());
         return this;
     }

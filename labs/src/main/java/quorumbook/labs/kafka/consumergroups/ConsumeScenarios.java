@@ -19,7 +19,7 @@ import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
 
 /** The scenarios for a group of the learner's consumers that use one rebalance protocol. */
-final class TestedGroup {
+final class ConsumeScenarios {
     /** Matches the 3 in "[3]" and in "[orders-12-3]", so that a program may report numbers or TopicPartitions. */
     private static final Pattern PARTITION = Pattern.compile("(\\d{1,9})(?=[\\s,\\]}]|$)");
 
@@ -40,16 +40,16 @@ final class TestedGroup {
 
     private final Case run;
     private final String protocol;
-    private final Clicks clicks;
+    private final ClickTopic clicks;
     private final WorkerGroup group;
     private final List<Worker> members = new ArrayList<>();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private boolean forbidsRepeats;
 
-    TestedGroup(Case run, String protocol) throws Exception {
+    ConsumeScenarios(Case run, String protocol) throws Exception {
         this.run = run;
         this.protocol = protocol;
-        this.clicks = new Clicks(run);
+        this.clicks = new ClickTopic(run);
         this.group = new WorkerGroup(run, clicks.topic() + "-" + protocol);
     }
 
@@ -88,7 +88,7 @@ final class TestedGroup {
         }
         Worker first = members.get(0).holdAt(report -> report.what().equals(WorkerGroup.PROCESSED));
         Worker third = nextMember().prepare();
-        run.step("member 1 takes some seconds for its next record", () -> clicks.append(Clicks.PARTITIONS));
+        run.step("member 1 takes some seconds for its next record", () -> clicks.append(ClickTopic.PARTITIONS));
         run.bench().patience().holds(Worker.REACTION_TIMEOUT, first::isHeld);
         start(third);
         run.bench()
@@ -118,11 +118,11 @@ final class TestedGroup {
         awaitReportedPartitions();
         join(nextMember());
         awaitReportedPartitions();
-        group.awaitProcessed(clicks.append(Clicks.PARTITIONS));
+        group.awaitProcessed(clicks.append(ClickTopic.PARTITIONS));
         crashFirstMember();
         awaitStable();
         awaitReportedPartitions();
-        group.awaitProcessed(clicks.append(Clicks.PARTITIONS));
+        group.awaitProcessed(clicks.append(ClickTopic.PARTITIONS));
         awaitReportedPartitions();
     }
 
@@ -161,7 +161,7 @@ final class TestedGroup {
 
     /** A member that has processed the new record of a partition has passed all that it is going to repeat there. */
     private void expectEachProcessedOnce() throws Exception {
-        group.awaitProcessed(clicks.append(Clicks.PARTITIONS));
+        group.awaitProcessed(clicks.append(ClickTopic.PARTITIONS));
         run.await(
                 Worker.REACTION_TIMEOUT,
                 () -> clicks.values().stream()
@@ -177,7 +177,7 @@ final class TestedGroup {
     private void failAsRepeated(String value) {
         int index = clicks.values().indexOf(value);
         run.expect(index >= 0, "only the values of records are reported as processed", "{0} was reported", value);
-        int partition = Clicks.partitionOf(index);
+        int partition = ClickTopic.partitionOf(index);
         String lastCommit = run.evidence().all(Event.Requested.class).stream()
                 .filter(Event.Requested::ok)
                 .flatMap(commit -> Stream.of(commit.details().split(" ")))
@@ -189,7 +189,7 @@ final class TestedGroup {
                 "with group.protocol={0}, {1} was processed twice. It is at offset {2} of partition {3}; the last commit there was: {4}",
                 protocol,
                 value,
-                index / Clicks.PARTITIONS,
+                index / ClickTopic.PARTITIONS,
                 partition,
                 lastCommit);
     }
@@ -203,7 +203,7 @@ final class TestedGroup {
     /** With a cooperative assignor a group is also stable between two rounds, while some partitions have no owner. */
     private void awaitStable() throws Exception {
         String template = "{0}, with members: {1}, assigned partitions: {2}";
-        String expected = Message.of(template, "Stable", members.size(), Clicks.PARTITIONS);
+        String expected = Message.of(template, "Stable", members.size(), ClickTopic.PARTITIONS);
         group.await("the state", expected, REBALANCE_TIMEOUT, () -> {
             GroupStatus status = nextState();
             int assigned = status.members().stream()

@@ -14,12 +14,12 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for the learner's {@code mirror}. After each change its last report must match the tree. */
-final class Mirror {
+final class MirrorScenarios {
     private final Case run;
     private final Model stock;
     private final Worker worker;
 
-    Mirror(Case run) throws Exception {
+    MirrorScenarios(Case run) throws Exception {
         this.run = run;
         this.stock = new Model(run, run.freshZnode("stock"));
         this.worker = run.worker("mirror");

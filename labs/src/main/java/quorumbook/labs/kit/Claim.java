@@ -1,0 +1,88 @@
+package quorumbook.labs.kit;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One rule of a program exercise, which the learner sees as a check. Declare it as a constant. The searches that prove it name that
+ * constant, so the compiler checks the name, and {@link Exercise#checks()} is derived from them.
+ *
+ * <pre>{@code
+ * static final Claim SELLS = Claim.of("sells-a-ticket", "buy sells one ticket").calling("int buy(String path)");
+ * static final Claim ONCE = Claim.of("sold-once", "no ticket is sold twice").after(SELLS);
+ * …
+ * .program(2, SELLS, ONCE)
+ * .searches(SELLS.holdsWhen("one client buys", Tickets::alone), ONCE.holdsWhen("two clients buy", Tickets::race))
+ * }</pre>
+ */
+public final class Claim {
+    private final String id;
+    private final String text;
+    private final @Nullable Judge judge;
+    private final @Nullable String signatures;
+    private final @Nullable Claim prerequisite;
+
+    private Claim(
+            String id, String text, @Nullable Judge judge, @Nullable String signatures, @Nullable Claim prerequisite) {
+        this.id = id;
+        this.text = text;
+        this.judge = judge;
+        this.signatures = signatures;
+        this.prerequisite = prerequisite;
+    }
+
+    /**
+     * A claim that holds if the program passes every case of the searches that name it.
+     *
+     * @param id kebab-case; stored results and hints refer to it
+     * @param text a sentence without a full stop, which the learner reads
+     */
+    public static Claim of(String id, String text) {
+        return new Claim(id, text, null, null, null);
+    }
+
+    /** A claim about what a script has recorded, such as a prediction. Searches that name it must pass too. */
+    public static Claim of(String id, String text, Judge judge) {
+        return new Claim(id, text, judge, null, null);
+    }
+
+    /** The same claim, which also fails if the learner has not defined these methods. A program's first claim says this. */
+    public Claim calling(String methods) {
+        return new Claim(id, text, judge, methods, prerequisite);
+    }
+
+    /** The same claim, skipped unless the other one holds. */
+    public Claim after(Claim other) {
+        return new Claim(id, text, judge, signatures, other);
+    }
+
+    /**
+     * A search that proves this claim. A case that fails counts against the claim, unless {@link Case#charge(Claim, Trial.Action)}
+     * names another.
+     *
+     * @param phase completes "when …" in messages
+     */
+    public Search holdsWhen(String phase, Search.Scenario... scenarios) {
+        return Search.when(phase, scenarios).proving(this);
+    }
+
+    public String id() {
+        return id;
+    }
+
+    String text() {
+        return text;
+    }
+
+    Optional<Judge> judge() {
+        return Optional.ofNullable(judge);
+    }
+
+    Optional<String> signatures() {
+        return Optional.ofNullable(signatures);
+    }
+
+    Optional<Claim> prerequisite() {
+        return Optional.ofNullable(prerequisite);
+    }
+}

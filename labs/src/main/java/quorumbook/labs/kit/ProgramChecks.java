@@ -1,0 +1,93 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.Check;
+
+/** Derives the checks of a program exercise from its claims and searches, and refuses a definition in which they do not fit. */
+final class ProgramChecks {
+    private ProgramChecks() {}
+
+    static List<Check> of(List<Claim> claims, List<Search> searches) {
+        searches.forEach(search -> requireJudged(search, claims));
+        requireDistinct(searches.stream().map(search -> search.phase).toList());
+        requireDistinct(claims.stream().map(Claim::id).toList());
+        if (!claims.isEmpty()
+                && claims.stream().allMatch(claim -> claim.signatures().isEmpty())) {
+            throw mistake("No claim names the methods that the learner writes. Add calling(…) to %s."
+                    .formatted(claims.get(0).id()));
+        }
+        return IntStream.range(0, claims.size())
+                .mapToObj(index -> check(claims.get(index), claims.subList(0, index), searches))
+                .toList();
+    }
+
+    /** If no check judged a search, a program that fails it could pass the exercise. */
+    private static void requireJudged(Search search, List<Claim> claims) {
+        Claim proved = search.claim.orElseThrow(() -> mistake(
+                "The search \"%s\" proves no claim. Create it with Claim.holdsWhen(…).".formatted(search.phase)));
+        for (Claim claim :
+                Stream.concat(Stream.of(proved), search.alsoTested.stream()).toList()) {
+            if (!claims.contains(claim)) {
+                throw mistake("The search \"%s\" names the claim %s. Add it to program(…)."
+                        .formatted(search.phase, claim.id()));
+            }
+        }
+    }
+
+    private static void requireDistinct(List<String> names) {
+        for (String name : names) {
+            if (names.indexOf(name) != names.lastIndexOf(name)) {
+                throw mistake(
+                        "The name \"%s\" is used twice. Give each claim and each search its own.".formatted(name));
+            }
+        }
+    }
+
+    private static Check check(Claim claim, List<Claim> earlier, List<Search> searches) {
+        Judge judge = judge(claim, searches);
+        Check check = Exercise.check(
+                claim.id(),
+                claim.text(),
+                claim.signatures()
+                        .map(methods -> Checks.callable(methods, judge))
+                        .orElse(judge));
+        Optional<Claim> prerequisite = claim.prerequisite();
+        if (prerequisite.isPresent() && !earlier.contains(prerequisite.get())) {
+            throw mistake("The claim %s comes after %s. List that one before it in program(…)."
+                    .formatted(claim.id(), prerequisite.get().id()));
+        }
+        return prerequisite.map(Claim::id).map(check::after).orElse(check);
+    }
+
+    private static Judge judge(Claim claim, List<Search> searches) {
+        Optional<Judge> searched = Stream.concat(
+                        phases(searches, search -> search.claim.equals(Optional.of(claim)))
+                                .map(Checks::completes)
+                                .stream(),
+                        phases(searches, search -> search.alsoTested.contains(claim)).map(Checks::testedIn).stream())
+                .reduce(Judge::and);
+        return claim.judge()
+                // A pass shows the evidence of the claim's own judge.
+                .map(own -> searched.map(cases -> own.and(cases).and(own)).orElse(own))
+                .or(() -> searched)
+                .orElseThrow(
+                        () -> mistake("Nothing proves the claim %s. Add a search with holdsWhen(…), or give it a judge."
+                                .formatted(claim.id())));
+    }
+
+    private static Optional<String[]> phases(List<Search> searches, Predicate<Search> chosen) {
+        return Optional.of(searches.stream()
+                        .filter(chosen)
+                        .map(search -> search.phase)
+                        .toArray(String[]::new))
+                .filter(phases -> phases.length > 0);
+    }
+
+    private static IllegalArgumentException mistake(String message) {
+        return new IllegalArgumentException(message);
+    }
+}
