@@ -133,6 +133,15 @@ public interface Cluster extends Rival.Running {
      */
     Optional<byte[]> dataFile(NodeId node, String path);
 
+    /**
+     * The size in bytes of each {@link #dataFile} below a folder, by its path in that folder. The node need not run.
+     *
+     * @param folder relative to the data folder; empty for the data folder itself
+     */
+    default Map<String, Long> dataFiles(NodeId node, String folder) {
+        throw new ClusterException(Texts.of("The runtime {0} cannot list files.", runtime()));
+    }
+
     /** The size of a {@link #dataFile} in bytes; empty if there is none, or if the runtime would have to read it. */
     default OptionalLong dataFileSize(NodeId node, String path) {
         return OptionalLong.empty();

@@ -227,6 +227,9 @@ class ClusterContractIT {
                             myid -> assertThat(new String(myid, UTF_8)).isEqualTo("2\n"));
             assertThat(cluster().dataFile(zk(2), "version-2/currentEpoch")).isPresent();
             assertThat(cluster().dataFile(zk(2), "no-such-file")).isEmpty();
+            assertThat(cluster().dataFiles(zk(2), "")).containsEntry("myid", 2L).containsKey("version-2/currentEpoch");
+            assertThat(cluster().dataFiles(zk(2), "version-2")).containsKey("currentEpoch");
+            assertThat(cluster().dataFiles(zk(2), "no-such-folder")).isEmpty();
         }
 
         @Test

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A command on a ZooKeeper server's data files: one of the two toolkit scripts, or {@code ls zk1/version-2}. */
+/** A command on a server's data files: one of ZooKeeper's two toolkit scripts, or {@code ls zk1/version-2}. */
 public record ZkFileLine(Tool tool, List<String> arguments) {
     private static final Pattern LINE = Pattern.compile(
             "(?:" + ShellLines.SCRIPT + "zk(?:(?<log>TxnLog)|(?<snapshot>Snap[Ss]hot))Toolkit" + ShellLines.EXTENSION
-                    + "?" + "|ls(?:\\s+-[a-z]+)?(?=\\s+zk\\d))(?<arguments>(?:\\s.*)?)",
+                    + "?" + "|(?:ls|ll)(?=(?:\\s+-[A-Za-z]+){0,4}\\s+(?:zk|kafka|controller)\\d))(?<arguments>(?:\\s.*)?)",
             Pattern.DOTALL);
 
     public enum Tool {
@@ -33,6 +33,7 @@ public record ZkFileLine(Tool tool, List<String> arguments) {
             throw Pipeline.unsupported("The tool must come first");
         }
         Tool tool = line.group("log") != null ? Tool.LOG : line.group("snapshot") != null ? Tool.SNAPSHOT : Tool.LIST;
-        return new ZkFileLine(tool, ShellWords.of(line.group("arguments")));
+        String implied = line.group().matches("(?s)ll\\s.*") ? "-l" : "";
+        return new ZkFileLine(tool, ShellWords.of(implied + line.group("arguments")));
     }
 }

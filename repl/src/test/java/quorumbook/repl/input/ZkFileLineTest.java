@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZkFileLineTest {
     @ParameterizedTest
     @CsvSource({
-        "ls -l zk1/version-2, LIST, zk1/version-2",
+        "ls -l zk1/version-2, LIST, -l zk1/version-2",
+        "ll kafka1, LIST, -l kafka1",
         "bin/zkTxnLogToolkit.sh -d zk1/log.1, LOG, -d zk1/log.1",
         "./zkSnapShotToolkit.sh 'zk2/snapshot.0', SNAPSHOT, zk2/snapshot.0"
     })

@@ -251,6 +251,11 @@ final class ContainerCluster implements Cluster {
     }
 
     @Override
+    public Map<String, Long> dataFiles(NodeId id, String folder) {
+        return node(id).dataFiles(folder);
+    }
+
+    @Override
     public String configuration(NodeId id) {
         return node(id).configuration();
     }

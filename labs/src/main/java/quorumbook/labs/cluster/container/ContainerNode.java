@@ -148,6 +148,10 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         return contents().file(containerSpec.layout().data() + "/" + path);
     }
 
+    Map<String, Long> dataFiles(String folder) {
+        return contents().sizes(containerSpec.layout().data() + (folder.isEmpty() ? "" : "/" + folder));
+    }
+
     String configuration() {
         return contents()
                 .file(containerSpec.configurationFile())

@@ -1,5 +1,7 @@
 package quorumbook.labs.cluster.container;
 
+import java.util.function.Function;
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.async.ResultCallback;
@@ -20,17 +22,26 @@ record Contents(Engine engine, String container, String called) {
 
     /** A file by its absolute path; empty if there is none. */
     Optional<byte[]> file(String path) {
+        return read(path, Tar::onlyFile, Optional.empty());
+    }
+
+    /** The size of each file below a folder, by its path in that folder. */
+    Map<String, Long> sizes(String folder) {
+        return read(folder, Tar::sizes, Map.of());
+    }
+
+    private <T> T read(String path, Function<InputStream, T> reader, T ifMissing) {
         try {
             return engine.ask(Texts.of("reading a file of {0}", called), docker -> {
                 try (InputStream archive =
                         docker.copyArchiveFromContainerCmd(container, path).exec()) {
-                    return Tar.onlyFile(archive);
+                    return reader.apply(archive);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             });
         } catch (NotFoundException e) {
-            return Optional.empty();
+            return ifMissing;
         }
     }
 

@@ -125,6 +125,21 @@ public final class Tar {
         return sum;
     }
 
+    /** The size of each file in an archive of one folder, by its path in that folder. */
+    static Map<String, Long> sizes(InputStream archive) {
+        Map<String, Long> sizes = new TreeMap<>();
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.isFile() && entry.getName().contains("/")) {
+                    sizes.put(inFolder(entry.getName()), entry.getSize());
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return sizes;
+    }
+
     /** The content of the one file in an archive; empty if it holds a folder. */
     static Optional<byte[]> onlyFile(InputStream archive) {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {

@@ -1,5 +1,11 @@
 package quorumbook.labs.cluster.process;
 
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.FileVisitResult;
+import java.nio.file.SimpleFileVisitor;
+import java.io.File;
+import java.util.HashMap;
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,6 +212,27 @@ final class Node {
     Optional<byte[]> dataFile(String path) throws IOException {
         Path file = inDataFolder(path);
         return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+    }
+
+    Map<String, Long> dataFiles(String folder) throws IOException {
+        Path root = inDataFolder(folder);
+        Map<String, Long> sizes = new HashMap<>();
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (!file.equals(root)) {
+                    sizes.put(root.relativize(file).toString().replace(File.separatorChar, '/'), attributes.size());
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            /** The folder may be missing, and a running server deletes files. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) {
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return sizes;
     }
 
     OptionalLong dataFileSize(String path) {

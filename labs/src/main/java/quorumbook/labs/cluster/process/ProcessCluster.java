@@ -237,6 +237,15 @@ final class ProcessCluster implements Cluster {
     }
 
     @Override
+    public Map<String, Long> dataFiles(NodeId id, String folder) {
+        try {
+            return node(id).dataFiles(folder);
+        } catch (IOException e) {
+            throw new ClusterException(Texts.of("Cannot read {0} of {1} ({2}).", folder, id, e.getMessage()), e);
+        }
+    }
+
+    @Override
     public OptionalLong dataFileSize(NodeId id, String path) {
         return node(id).dataFileSize(path);
     }

@@ -22,7 +22,6 @@ import org.apache.zookeeper.server.util.LogChopper;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.observe.StoredTree;
 import quorumbook.repl.input.ZkFileLine;
 
 /**
@@ -35,7 +34,6 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
     private static final String FOLDER = "version-2/";
     private static final Pattern PATH =
             Pattern.compile("zk([1-9])(?:/version-2)?(?:/((?:log|snapshot)\\.\\p{XDigit}+)?)?");
-    private static final String LIST_USAGE = "Usage: ls SERVER/version-2, for example ls zk1/version-2";
     private static final String LOG_USAGE =
             "Usage: zkTxnLogToolkit.sh [--dump | --chop --zxid ZXID] zk1/version-2/log.NUMBER";
     private static final String SNAPSHOT_USAGE = "Usage: zkSnapShotToolkit.sh [-d] zk1/version-2/snapshot.NUMBER";
@@ -56,7 +54,7 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
      */
     public List<String> run(ZkFileLine line, Runnable whenChanged) {
         return switch (line.tool()) {
-            case LIST -> names(file(line.arguments(), "", LIST_USAGE).server());
+            case LIST -> DataFolderListing.of(attempt.cluster(), line.arguments());
             case LOG -> log(line, whenChanged);
             case SNAPSHOT -> {
                 CommandLine options = parse(line, new Options().addOption("d", ""), SNAPSHOT_USAGE);
@@ -65,17 +63,6 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
                         copy -> new SnapshotFormatter().run(copy, options.hasOption("d"), false));
             }
         };
-    }
-
-    /** The server's snapshots and transaction logs. Its log names each one that it has written. */
-    private List<String> names(NodeId server) {
-        return attempt.cluster().serverLog(server).stream()
-                .flatMap(line -> StoredTree.fileNamedIn(line).stream())
-                .distinct()
-                .filter(name ->
-                        attempt.cluster().dataFile(server, FOLDER + name).isPresent())
-                .sorted()
-                .toList();
     }
 
     private List<String> log(ZkFileLine line, Runnable whenChanged) {

@@ -24,6 +24,9 @@ class DrillIT extends AtThePrompt {
                 .contains("zk3 does not")
                 .doesNotContain("wrong-id", "server.30", "configured", "What happened");
         assertThat(outputOf("/logs zk3 | grep Exception")).contains("My id 3 not in the peer list");
+        assertThat(outputOf("ls zk3").lines()).containsExactly("myid", "version-2/");
+        assertThat(outputOf("ls -lR zk3")).contains(" 2  myid", "version-2/log.100000001");
+        assertThat(outputOf("ls zk3/../zk1")).startsWith("Usage: ls");
         assertThat(outputOf("/answer")).contains("--unset server.30");
 
         String copied =
