@@ -3,10 +3,13 @@ package quorumbook.labs.kit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.ready.Readiness;
@@ -17,13 +20,14 @@ import quorumbook.labs.probe.TopicProbe;
 /** What Kafka drills share: an {@link Application} works on the given {@code topic}, whose records must survive the repair. */
 public final class TopicService {
     private static final Duration BROKER_START = Duration.ofSeconds(60);
+    private static final int COMPARED_PER_PARTITION = 100;
     private static final Note<List<String>> DOWN = Note.words("not running", " ");
     private static final Note<Boolean> APP_RUNS = Note.flag("the application runs");
     private static final Note<Boolean> REPLACED = Note.flag("the topic was deleted");
     private static final Note<Long> DELETED = Note.number("records deleted during the repair");
 
     /** Kept on the bench and not in the history, where the offsets could give a cause away. */
-    private record Baseline(String topicId, long startOffsets) implements AutoCloseable {
+    private record Baseline(String topicId, long startOffsets, List<Event.LogEntry> oldest) implements AutoCloseable {
         @Override
         public void close() {
             // It holds no resource.
@@ -35,7 +39,11 @@ public final class TopicService {
     /** Remembers what the topic holds, and launches the application. Call it after the cause is staged. */
     public static void launch(Bench bench, Application.Client client) throws ExecutionException, InterruptedException {
         Event.TopicSeen topic = TopicProbe.current(bench, bench.given().value("topic"));
-        bench.runInBackground(new Baseline(topic.id(), startOffsets(bench, topic)));
+        // A topic that is meant to be compacted loses records by itself.
+        boolean isCompacted = TopicProbe.setting(bench.admin(), topic.topic(), "cleanup.policy")
+                .contains("compact");
+        bench.runInBackground(
+                new Baseline(topic.id(), startOffsets(bench, topic), isCompacted ? List.of() : oldest(bench, topic)));
         Application.launch(bench, client);
     }
 
@@ -69,12 +77,33 @@ public final class TopicService {
             boolean replaced = !topic.id().equals(baseline.topicId());
             seen.add(REPLACED.event(now, replaced));
             if (!replaced) {
-                seen.add(DELETED.event(now, startOffsets(bench, topic) - baseline.startOffsets()));
+                seen.add(DELETED.event(now, deleted(bench, topic, baseline)));
                 application.awaitRound();
                 seen.addAll(more.inspect(bench));
             }
             return seen;
         };
+    }
+
+    /** Retention and {@code kafka-delete-records} move the start offsets. Compaction does not, but it begins with the oldest records. */
+    private static long deleted(Bench bench, Event.TopicSeen topic, Baseline baseline)
+            throws ExecutionException, InterruptedException {
+        long beforeStart = startOffsets(bench, topic) - baseline.startOffsets();
+        if (beforeStart > 0) {
+            return beforeStart;
+        }
+        Set<Event.LogEntry> stored = Set.copyOf(oldest(bench, topic));
+        return baseline.oldest().stream()
+                .filter(entry -> !stored.contains(entry))
+                .count();
+    }
+
+    private static List<Event.LogEntry> oldest(Bench bench, Event.TopicSeen topic)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> starts = TopicProbe.starts(bench.admin(), topic);
+        Map<TopicPartition, Long> ends = new HashMap<>(TopicProbe.ends(bench.admin(), topic));
+        starts.forEach((partition, start) -> ends.merge(partition, start + COMPARED_PER_PARTITION, Math::min));
+        return TopicProbe.logFrom(starts, bench.cluster().bootstrapServers(), ends);
     }
 
     private static long startOffsets(Bench bench, Event.TopicSeen topic)

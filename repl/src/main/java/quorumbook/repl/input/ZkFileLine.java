@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 public record ZkFileLine(Tool tool, List<String> arguments) {
     private static final Pattern LINE = Pattern.compile(
             "(?:" + ShellLines.SCRIPT + "zk(?:(?<log>TxnLog)|(?<snapshot>Snap[Ss]hot))Toolkit" + ShellLines.EXTENSION
-                    + "?" + "|(?:ls|ll)(?=(?:\\s+-[A-Za-z]+){0,4}\\s+(?:zk|kafka|controller)\\d))(?<arguments>(?:\\s.*)?)",
+                    + "?"
+                    + "|(?:ls|ll)(?=(?:\\s+-[A-Za-z]+){0,4}\\s+(?:zk|kafka|controller)\\d))(?<arguments>(?:\\s.*)?)",
             Pattern.DOTALL);
 
     public enum Tool {

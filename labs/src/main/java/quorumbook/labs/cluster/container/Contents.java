@@ -1,7 +1,5 @@
 package quorumbook.labs.cluster.container;
 
-import java.util.function.Function;
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.async.ResultCallback;
@@ -12,8 +10,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import quorumbook.labs.text.Texts;
 
 /** What can be read out of a container, whether or not it runs. */

@@ -44,6 +44,7 @@ public final class FailingWrites extends Drill {
                     bench -> KafkaConfigs.set(bench, topic(bench), "message.timestamp.before.max.ms", 3_600_000));
 
     private static final Note<Long> WAITING = Note.number("readings waiting");
+    private static final Note<Long> RESTAMPED = Note.number("readings stored with the broker's time");
     private static final Note<String> SETTING = Note.text("the topic's ");
 
     public FailingWrites() {
@@ -88,6 +89,7 @@ public final class FailingWrites extends Drill {
                 bench.admin().describeConfigs(List.of(topic(bench))).all().get().get(topic(bench)));
         Instant now = bench.clock().instant();
         List<Event> seen = new ArrayList<>(List.of(WAITING.event(now, waitingAfterRound(bench))));
+        seen.add(RESTAMPED.event(now, Application.of(bench).read(Gateway.class, Gateway::restamped)));
         for (String key : List.of(RETENTION_MS, RETENTION_BYTES, TIMESTAMP_TYPE)) {
             seen.add(SETTING.of(key).event(now, config.get(key).value()));
         }
@@ -131,9 +133,19 @@ public final class FailingWrites extends Drill {
             return failure.actual(
                     "with retention.bytes={0}, the broker deletes them earlier if the topic grows", bytes);
         }
-        return evidence.get(SETTING.of(TIMESTAMP_TYPE)).equals("CreateTime")
+        if (!evidence.get(SETTING.of(TIMESTAMP_TYPE)).equals("CreateTime")) {
+            return failure.actual("with LogAppendTime, the broker overwrites each timestamp with its own time");
+        }
+        // Histories of earlier releases lack this note.
+        long restamped = evidence.find(RESTAMPED).orElse(0L);
+        return restamped == 0
                 ? pass("the retention and the timestamp type are as the ticket requires")
-                : failure.actual("with LogAppendTime, the broker overwrites each timestamp with its own time");
+                : failure.see(
+                                "kafka-console-consumer --topic {0} --from-beginning --timeout-ms 3000 --formatter-property print.timestamp=true --formatter-property print.value=false",
+                                evidence.given("topic"))
+                        .actual(
+                                "the broker overwrote the timestamps of {0} stored readings while LogAppendTime was set; /reset starts again",
+                                restamped);
     }
 
     @Override

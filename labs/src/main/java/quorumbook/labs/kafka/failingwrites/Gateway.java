@@ -21,6 +21,7 @@ final class Gateway implements Application.Client {
     private final Bench bench;
     private long received = 5;
     private long written;
+    private long restamped;
 
     Gateway(Bench bench) {
         this.bench = bench;
@@ -30,13 +31,23 @@ final class Gateway implements Application.Client {
         return received - written;
     }
 
+    /** How many readings the topic holds with another timestamp than they were sent with. */
+    long restamped() {
+        return restamped;
+    }
+
     @Override
     public void round(ApplicationLog log) throws ExecutionException, InterruptedException {
         received++;
         try (KafkaProducer<String, String> producer = TopicService.producer(bench)) {
             while (written < received) {
-                RecordMetadata stored = producer.send(reading(written + 1)).get();
+                ProducerRecord<String, String> reading = reading(written + 1);
+                RecordMetadata stored = producer.send(reading).get();
                 written++;
+                // The acknowledgement has the timestamp that the broker wrote to its log.
+                if (stored.timestamp() != reading.timestamp()) {
+                    restamped++;
+                }
                 log.info("Wrote reading " + written + " to " + stored);
             }
         } catch (ExecutionException e) {

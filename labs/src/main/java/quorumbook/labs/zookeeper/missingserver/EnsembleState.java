@@ -5,8 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
@@ -34,6 +37,7 @@ final class EnsembleState {
 
     static final Note<String> JOINED = Note.text("joined the quorum");
     static final Note<List<String>> LOST = Note.words("znodes lost or changed", " ");
+    static final Note<List<String>> ADDED = Note.words("znodes added", " ");
 
     private static final Duration START = Duration.ofSeconds(30);
     private static final Duration REPLY = Duration.ofSeconds(5);
@@ -48,8 +52,7 @@ final class EnsembleState {
                 now, voters.keySet().stream().map(NodeId::toString).toList()));
         voters.forEach((server, ids) -> seen.add(VOTERS.of(server).event(now, ids)));
         if (!voters.isEmpty()) {
-            seen.add(
-                    LOST.event(now, lostZnodes(bench, voters.keySet().iterator().next())));
+            seen.addAll(compareZnodes(bench, voters.keySet()));
         }
         return seen;
     }
@@ -116,18 +119,40 @@ final class EnsembleState {
         return events;
     }
 
-    /** With a new client, because wiped servers refuse one that has seen a later zxid. */
-    private static List<String> lostZnodes(Bench bench, NodeId server) throws Exception {
+    /** Compares the copy of each server, since a repair of its files can leave it with other data than the leader's. */
+    private static List<Event> compareZnodes(Bench bench, Set<NodeId> servers) throws Exception {
         Event.TreeSeen before = bench.history().last(Event.TreeSeen.class).orElseThrow();
+        Set<String> lost = new TreeSet<>();
+        Set<String> added = new TreeSet<>();
+        for (NodeId server : servers) {
+            try {
+                List<Znode> now = znodes(bench, server, before.root());
+                before.znodes().stream()
+                        .filter(old -> now.stream().noneMatch(znode -> isUnchanged(old, znode)))
+                        .forEach(old -> lost.add(old.path()));
+                now.forEach(znode -> added.add(znode.path()));
+            } catch (KeeperException.NoAuthException e) {
+                lost.add(e.getPath());
+            }
+        }
+        before.znodes().forEach(old -> added.remove(old.path()));
+        Instant now = bench.clock().instant();
+        return List.of(LOST.event(now, List.copyOf(lost)), ADDED.event(now, List.copyOf(added)));
+    }
+
+    /** The {@code mzxid} also shows a value that was changed, and then changed back. */
+    private static boolean isUnchanged(Znode old, Znode now) {
+        return now.czxid() == old.czxid()
+                && now.mzxid() == old.mzxid()
+                && now.aclVersion() == old.aclVersion()
+                && now.data().equals(old.data());
+    }
+
+    /** With a new client, because wiped servers refuse one that has seen a later zxid. */
+    private static List<Znode> znodes(Bench bench, NodeId server, String root) throws Exception {
         ZooKeeper client = new ZooKeeper(bench.cluster().client(server).toString(), 10_000, event -> {});
         try {
-            List<Znode> now = TreeWalk.see(client, before.root(), bench.clock()).znodes();
-            return before.znodes().stream()
-                    .filter(old -> now.stream()
-                            .noneMatch(znode ->
-                                    znode.czxid() == old.czxid() && znode.data().equals(old.data())))
-                    .map(Znode::path)
-                    .toList();
+            return TreeWalk.see(client, root, bench.clock()).znodes();
         } finally {
             client.close();
         }

@@ -28,6 +28,7 @@ import quorumbook.labs.kit.Causes;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.ServerConfig;
 import quorumbook.labs.kit.Verdicts;
 import quorumbook.labs.observe.CurrentEpochs;
@@ -138,11 +139,16 @@ public final class MissingServer extends Drill {
             return Verdicts.skipped("judged once a server serves");
         }
         List<String> lost = evidence.get(EnsembleState.LOST);
-        return lost.isEmpty()
+        Failure failure = evidence.expected("{0} and its children are unchanged", evidence.given("jobs"))
+                .see("zk ls -R {0}", evidence.given("jobs"));
+        if (!lost.isEmpty()) {
+            return failure.actual("the application has lost the original {0}; /reset starts again", lost);
+        }
+        // Histories of earlier releases lack this note.
+        List<String> added = evidence.find(EnsembleState.ADDED).orElse(List.of());
+        return added.isEmpty()
                 ? pass("each znode has its data and its czxid")
-                : evidence.expected("{0} and its children are unchanged", evidence.given("jobs"))
-                        .see("zk ls -R {0}", evidence.given("jobs"))
-                        .actual("the application has lost the original {0}; /reset starts again", lost);
+                : failure.actual("you have added {0}, which the application takes for its own", added);
     }
 
     /** Only the learner's actions count, so an election that a busy machine causes is not charged. */

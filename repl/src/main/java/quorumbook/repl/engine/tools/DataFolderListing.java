@@ -20,8 +20,8 @@ final class DataFolderListing {
     private DataFolderListing() {}
 
     static List<String> of(Cluster cluster, List<String> arguments) {
-        String options =
-                String.join("", arguments.stream().filter(each -> each.startsWith("-")).toList());
+        String options = String.join(
+                "", arguments.stream().filter(each -> each.startsWith("-")).toList());
         String typed = String.join(
                 " ", arguments.stream().filter(each -> !each.startsWith("-")).toList());
         Matcher path = PATH.matcher(typed);
@@ -31,11 +31,12 @@ final class DataFolderListing {
         NodeId server = NodeId.parse(path.group(1)).orElseThrow(() -> new IllegalArgumentException(USAGE));
         Map<String, Long> files = files(cluster, server, path.group(2).replaceFirst("/", ""));
         if (files.isEmpty()) {
-            return List.of(Message.of("There are no files in {0}. ls -R {1} lists all of that server's.", typed, server));
+            return List.of(
+                    Message.of("There are no files in {0}. ls -R {1} lists all of that server's.", typed, server));
         }
         Map<String, Long> sizes = new TreeMap<>();
-        files.forEach(
-                (name, size) -> sizes.merge(options.contains("R") ? name : name.replaceFirst("/.*", "/"), size, Long::sum));
+        files.forEach((name, size) ->
+                sizes.merge(options.contains("R") ? name : name.replaceFirst("/.*", "/"), size, Long::sum));
         return sizes.entrySet().stream()
                 .map(each -> options.contains("l")
                         ? String.format(Locale.ROOT, "%10d  %s", each.getValue(), each.getKey())
