@@ -9,6 +9,8 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -24,7 +26,7 @@ import org.apache.kafka.common.requests.RequestUtils;
 record BrokerNames(Map<Integer, Integer> links) {
     private static final int LENGTH = 4;
     private static final Set<ApiKeys> NAMING = Set.of(
-            ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER, ApiKeys.PRODUCE, ApiKeys.FETCH);
+            ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER, ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
 
     static boolean areIn(ApiKeys reply) {
         return NAMING.contains(reply);
@@ -72,6 +74,14 @@ record BrokerNames(Map<Integer, Integer> links) {
         if (data instanceof FetchResponseData fetched) {
             fetched.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
             return !fetched.nodeEndpoints().isEmpty();
+        }
+        if (data instanceof ShareFetchResponseData fetched) {
+            fetched.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
+            return !fetched.nodeEndpoints().isEmpty();
+        }
+        if (data instanceof ShareAcknowledgeResponseData acknowledged) {
+            acknowledged.nodeEndpoints().forEach(broker -> broker.setPort(port(broker.port())));
+            return !acknowledged.nodeEndpoints().isEmpty();
         }
         return false;
     }

@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.OffsetCommitRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import quorumbook.labs.fault.Interceptor.Reply;
 
@@ -18,7 +22,10 @@ final class InterceptedKafka implements Conversation {
 
     private final Conversation relay;
     private final Interception interception;
-    private volatile Optional<ClientRequest> lastCommit = Optional.empty();
+    private volatile Optional<Set<Committed>> lastCommit = Optional.empty();
+
+    /** A request has the topic's name or its id, depending on its version. */
+    private record Committed(String group, String topic, Uuid topicId, int partition, long offset) {}
 
     InterceptedKafka(Conversation relay, Interceptor interceptor) {
         this.relay = relay;
@@ -34,24 +41,36 @@ final class InterceptedKafka implements Conversation {
             return relay.request(frame);
         }
         RequestHeader header = RequestHeader.parse(buffer.position(LENGTH));
-        Optional<ClientRequest> described = KafkaDecoder.describe(
+        AbstractRequest parsed =
                 AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer))
-                        .request,
-                kinds);
-        if (described.isEmpty()) {
+                        .request;
+        Optional<ClientRequest> described = KafkaDecoder.describe(parsed, kinds);
+        if (described.isEmpty() || repeatsLastCommit(parsed)) {
             return relay.request(frame);
         }
-        ClientRequest request = described.get();
-        if (request.is(RequestKind.OFFSET_COMMIT)) {
-            // A consumer may commit the same offsets after every poll. How often depends on the machine's speed.
-            if (lastCommit.equals(Optional.of(request))) {
-                return relay.request(frame);
-            }
-            lastCommit = Optional.of(request);
+        boolean passes = parsed instanceof ProduceRequest produce && produce.acks() == 0
+                ? interception.requestWithoutReplyPasses(described.get())
+                : interception.requestPasses(header.correlationId(), described.get(), reply -> describe(header, reply));
+        return passes ? relay.request(frame) : Optional.empty();
+    }
+
+    /** A consumer may commit the same offsets after every poll. How often depends on the machine's speed. */
+    private boolean repeatsLastCommit(AbstractRequest request) {
+        if (!(request instanceof OffsetCommitRequest commit)) {
+            return false;
         }
-        return interception.requestPasses(header.correlationId(), request, reply -> describe(header, reply))
-                ? relay.request(frame)
-                : Optional.empty();
+        Optional<Set<Committed>> before = lastCommit;
+        Optional<Set<Committed>> now = Optional.of(commit.data().topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(partition -> new Committed(
+                                commit.data().groupId(),
+                                topic.name(),
+                                topic.topicId(),
+                                partition.partitionIndex(),
+                                partition.committedOffset())))
+                .collect(Collectors.toSet()));
+        lastCommit = now;
+        return before.equals(now);
     }
 
     @Override
@@ -61,13 +80,8 @@ final class InterceptedKafka implements Conversation {
     }
 
     private Reply describe(RequestHeader header, byte[] frame) {
-        Optional<Errors> error =
-                AbstractResponse.parseResponse(ByteBuffer.wrap(frame).position(LENGTH), header)
-                        .errorCounts()
-                        .keySet()
-                        .stream()
-                        .filter(each -> each != Errors.NONE)
-                        .findFirst();
+        Optional<Errors> error = KafkaDecoder.error(
+                AbstractResponse.parseResponse(ByteBuffer.wrap(frame).position(LENGTH), header));
         if (error.isEmpty()) {
             return Reply.OK;
         }

@@ -50,6 +50,10 @@ final class Interception {
         return handler.isPresent();
     }
 
+    boolean requestWithoutReplyPasses(ClientRequest request) {
+        return !lost && interceptor.requestWithoutReply(request);
+    }
+
     boolean replyPasses(int id, byte[] frame) {
         Pending request = pending.remove(id);
         if (request == null) {

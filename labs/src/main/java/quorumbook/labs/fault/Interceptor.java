@@ -10,6 +10,11 @@ public interface Interceptor {
     /** Called before the server gets the request. Empty loses the request, and the connection with it. */
     Optional<ReplyHandler> request(ClientRequest request);
 
+    /** Called instead for a write with {@code acks=0}, which a broker never answers. False loses the request and the connection. */
+    default boolean requestWithoutReply(ClientRequest request) {
+        return request(request).isPresent();
+    }
+
     /** A watch has fired; {@code type} is a name such as {@code NodeDeleted}. */
     void notified(String type, String path);
 

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.apache.kafka.common.requests.EndTxnRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
@@ -49,6 +52,18 @@ final class KafkaDecoder {
         }
         String acknowledged = listed(acknowledgements(request));
         return acknowledged.isEmpty() ? Optional.empty() : of("acknowledge", acknowledged, kinds);
+    }
+
+    /** A share fetch has a field of its own for the result of its acknowledgements, which its {@code errorCounts} leaves out. */
+    static Optional<Errors> error(AbstractResponse response) {
+        Stream<Errors> ofAcknowledgements = response instanceof ShareFetchResponse fetch
+                ? fetch.data().responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> Errors.forCode(partition.acknowledgeErrorCode()))
+                : Stream.empty();
+        return Stream.concat(ofAcknowledgements, response.errorCounts().keySet().stream())
+                .filter(each -> each != Errors.NONE)
+                .findFirst();
     }
 
     private static Optional<ClientRequest> of(String operation, String details, Set<RequestKind> kinds) {

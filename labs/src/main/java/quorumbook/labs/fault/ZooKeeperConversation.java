@@ -35,6 +35,7 @@ final class ZooKeeperConversation implements Conversation {
     private boolean replied;
     private long asked;
     private OptionalInt wanted = OptionalInt.empty();
+    private int wantedType;
     /** What is to be done once the request of that number has been answered, or is lost. */
     private final Map<Integer, Runnable> meanwhile = new HashMap<>();
 
@@ -70,6 +71,7 @@ final class ZooKeeperConversation implements Conversation {
                 return Optional.empty();
             }
             wanted = OptionalInt.of(buffer.getInt(4));
+            wantedType = code;
         }
         return Optional.of(frame);
     }
@@ -94,7 +96,7 @@ final class ZooKeeperConversation implements Conversation {
         }
         wanted = OptionalInt.empty();
         notifyAll();
-        if (buffer.getInt(16) != 0) {
+        if (ZooKeeperDecoder.isRefusal(wantedType, frame)) {
             rules.refused();
             return Optional.of(frame);
         }

@@ -65,6 +65,19 @@ final class CaseTraffic implements Interceptor {
         });
     }
 
+    @Override
+    public boolean requestWithoutReply(ClientRequest request) {
+        activeAt = System.nanoTime();
+        reconnecting = false;
+        boolean passes = injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST))
+                .filter(planned -> disconnects(planned, request))
+                .isEmpty();
+        if (passes) {
+            record(request, new Reply(false, Message.of("(no reply)")));
+        }
+        return passes;
+    }
+
     void reported(Report report) {
         ClientRequest point =
                 new ClientRequest("report " + report.what(), report.what(), report.value(), false, Set.of());

@@ -18,7 +18,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.MultiResponse;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +77,26 @@ class ConversationTest {
 
         conversation.request(request(2, CREATE_2));
         assertThat(conversation.reply(reply(2))).isEmpty();
+    }
+
+    @Test
+    void takesNoTransactionThatFailedForOneThatWasDone() throws IOException {
+        MultiOperationRecord transaction = new MultiOperationRecord(List.of(Op.delete("/a", 7), Op.delete("/b", 7)));
+        conversation.request(record(1, MULTI, transaction));
+        assertThat(conversation.reply(multiReply(1, new OpResult.ErrorResult(0), new OpResult.ErrorResult(BAD_VERSION))))
+                .isPresent();
+
+        conversation.request(record(2, MULTI, transaction));
+        assertThat(conversation.reply(multiReply(2, new OpResult.DeleteResult(), new OpResult.DeleteResult()))).isEmpty();
+    }
+
+    private static byte[] multiReply(int xid, OpResult... results) throws IOException {
+        MultiResponse response = new MultiResponse();
+        List.of(results).forEach(response::add);
+        ByteArrayOutputStream frame = new ByteArrayOutputStream();
+        frame.write(reply(xid));
+        response.serialize(BinaryOutputArchive.getArchive(frame), "");
+        return frame.toByteArray();
     }
 
     @Test

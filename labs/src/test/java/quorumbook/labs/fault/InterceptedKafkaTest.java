@@ -1,0 +1,165 @@
+package quorumbook.labs.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
+import org.junit.jupiter.api.Test;
+
+/** Frames as Kafka's client serializes them. */
+class InterceptedKafkaTest {
+    private static final int BROKER_PORT = 9092;
+    private static final int PROXY_PORT = 40_000;
+
+    private final List<String> seen = new ArrayList<>();
+    private final Conversation conversation = new InterceptedKafka(
+            new KafkaConversation(new FrameRules(), new BrokerNames(Map.of(BROKER_PORT, PROXY_PORT))), new Recorder());
+
+    private final class Recorder implements Interceptor {
+        @Override
+        public Optional<ReplyHandler> request(ClientRequest request) {
+            seen.add(request.operation());
+            return Optional.of(reply -> seen.add(reply.text()));
+        }
+
+        @Override
+        public boolean requestWithoutReply(ClientRequest request) {
+            return seen.add(request.operation() + " without a reply");
+        }
+
+        @Override
+        public void notified(String type, String path) {}
+
+        @Override
+        public void connected(Handshake handshake) {}
+    }
+
+    @Test
+    void anAcknowledgementThatCameWithAFetchCanBeRefused() throws IOException {
+        var batch = new ShareFetchRequestData.AcknowledgementBatch().setAcknowledgeTypes(List.of((byte) 1));
+        var asked = new ShareFetchRequestData.FetchTopic();
+        asked.partitions().add(new ShareFetchRequestData.FetchPartition().setAcknowledgementBatches(List.of(batch)));
+        var request = new ShareFetchRequestData();
+        request.topics().add(asked);
+        var response = new ShareFetchResponseData();
+        response.responses()
+                .add(new ShareFetchResponseData.ShareFetchableTopicResponse()
+                        .setPartitions(List.of(new ShareFetchResponseData.PartitionData()
+.setRecords(MemoryRecords.EMPTY).setAcknowledgeErrorCode(Errors.INVALID_RECORD_STATE.code()))));
+
+        reply(send(request), response);
+
+        assertThat(seen).containsExactly("acknowledge", "INVALID_RECORD_STATE");
+    }
+
+    @Test
+    void onlyAWriteWithAcksZeroHasNoReply() throws IOException {
+        send(new ProduceRequestData().setAcks((short) 0));
+        send(new ProduceRequestData().setAcks((short) 1));
+
+        assertThat(seen).containsExactly("produce without a reply", "produce");
+    }
+
+    @Test
+    void theNewLeaderInTheReplyToAShareFetchIsItsProxy() throws IOException {
+        var response = new ShareFetchResponseData();
+        response.nodeEndpoints().add(new ShareFetchResponseData.NodeEndpoint().setPort(BROKER_PORT));
+
+        var relayed = (ShareFetchResponseData) reply(send(new ShareFetchRequestData()), response);
+
+        assertThat(relayed.nodeEndpoints()).extracting(leader -> leader.port()).containsExactly(PROXY_PORT);
+    }
+
+    @Test
+    void theNewLeaderInTheReplyToAnAcknowledgementIsItsProxy() throws IOException {
+        var response = new ShareAcknowledgeResponseData();
+        response.nodeEndpoints().add(new ShareAcknowledgeResponseData.NodeEndpoint().setPort(BROKER_PORT));
+
+        var relayed = (ShareAcknowledgeResponseData) reply(send(new ShareAcknowledgeRequestData()), response);
+
+        assertThat(relayed.nodeEndpoints()).extracting(leader -> leader.port()).containsExactly(PROXY_PORT);
+    }
+
+    @Test
+    void aCommitOfTheSameOffsetsIsShownOnce() throws IOException {
+        send(commit(1, 5, 7));
+        send(commit(1, 5, 7));
+
+        assertThat(seen).containsExactly("commit");
+    }
+
+    @Test
+    void aCommitForAnotherTopicIsNoRepeat() throws IOException {
+        send(commit(1, 5, 7));
+        send(commit(2, 5, 7));
+
+        assertThat(seen).containsExactly("commit", "commit");
+    }
+
+    @Test
+    void aCommitThatDiffersOnlyInAPartitionThatIsNotShownIsNoRepeat() throws IOException {
+        long[] offsets = new long[20];
+        send(commit(1, offsets));
+        offsets[9] = 1;
+        send(commit(1, offsets));
+
+        assertThat(seen).containsExactly("commit", "commit");
+    }
+
+    private static OffsetCommitRequestData commit(int topic, long... offsets) {
+        return new OffsetCommitRequestData()
+                .setTopics(List.of(new OffsetCommitRequestTopic()
+                        .setTopicId(new Uuid(7, topic))
+                        .setPartitions(IntStream.range(0, offsets.length)
+                                .mapToObj(partition -> new OffsetCommitRequestPartition()
+                                        .setPartitionIndex(partition)
+                                        .setCommittedOffset(offsets[partition]))
+                                .toList())));
+    }
+
+    private RequestHeader send(ApiMessage request) throws IOException {
+        ApiKeys key = ApiKeys.forId(request.apiKey());
+        RequestHeader header = new RequestHeader(key, key.latestVersion(), "client", seen.size());
+        byte[] frame = frame(RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion()));
+        assertThat(conversation.request(frame)).isPresent();
+        return header;
+    }
+
+    /** Returns the reply as the client gets it. */
+    private ApiMessage reply(RequestHeader request, ApiMessage response) throws IOException {
+        ResponseHeader header = request.toResponseHeader();
+        byte[] frame =
+                frame(RequestUtils.serialize(header.data(), header.headerVersion(), response, request.apiVersion()));
+        ByteBuffer relayed = ByteBuffer.wrap(conversation.reply(frame).orElseThrow());
+        return AbstractResponse.parseResponse(relayed.position(Integer.BYTES), request).data();
+    }
+
+    private static byte[] frame(ByteBuffer body) {
+        return ByteBuffer.allocate(Integer.BYTES + body.remaining())
+                .putInt(body.remaining())
+                .put(body)
+                .array();
+    }
+}
