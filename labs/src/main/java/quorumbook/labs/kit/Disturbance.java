@@ -20,7 +20,17 @@ public final class Disturbance {
         void run(ClientRequest request) throws Exception;
     }
 
-    record Effect(Sentence description, RequestAction action, boolean disconnects) {}
+    record Effect(Sentence description, RequestAction action, Kind kind) {
+        enum Kind {
+            CHANGE,
+            DISCONNECTION,
+            INTERLEAVING
+        }
+
+        boolean disconnects() {
+            return kind == Kind.DISCONNECTION;
+        }
+    }
 
     final Effect effect;
     final Timing timing;
@@ -64,7 +74,7 @@ public final class Disturbance {
 
     /** Like {@link #lostReply}, and the action runs before the worker reconnects. The watch events that it causes are lost too. */
     public static Disturbance disconnection(String description, Trial.Action action, Object... arguments) {
-        return of(new Effect(Sentence.of(description, arguments), request -> action.run(), true));
+        return of(new Effect(Sentence.of(description, arguments), request -> action.run(), Effect.Kind.DISCONNECTION));
     }
 
     /** The action runs after the server has handled a request, and before the program gets the reply. */
@@ -74,7 +84,15 @@ public final class Disturbance {
 
     /** Like {@link #change}, for an action such as "delete the znode that was read". */
     public static Disturbance changeAt(String description, RequestAction action, Object... arguments) {
-        return of(new Effect(Sentence.of(description, arguments), action, false));
+        return of(new Effect(Sentence.of(description, arguments), action, Effect.Kind.CHANGE));
+    }
+
+    /** One of two interleaved workers pauses, and the action lets the other one run. */
+    static Disturbance pause(Worker paused, Worker other, Trial.Action action) {
+        return of(new Effect(
+                Sentence.of("{0} pauses here, and {1} runs", paused.name(), other.name()),
+                request -> action.run(),
+                Effect.Kind.INTERLEAVING));
     }
 
     /** Happens while the request is on its way to the server. */

@@ -92,7 +92,7 @@ final class Injector {
                         point, index, Math.max(1, window.disturbances().get(index).repeats)))
                 .toList();
         if (visits.size() < MAX_VISITS) {
-            visits.add(new Visit(point, possible));
+            visits.add(new Visit(point, possible, kindOf(window, request)));
         }
         for (Injection candidate : possible) {
             if (takeNext(candidate) || takeRepeat(candidate)) {
@@ -103,6 +103,13 @@ final class Injector {
             }
         }
         return Optional.empty();
+    }
+
+    private static Visit.Kind kindOf(Window window, ClientRequest request) {
+        if (window.disturbances().get(0).effect.kind() != Disturbance.Effect.Kind.INTERLEAVING) {
+            return Visit.Kind.PLAIN;
+        }
+        return request.is(RequestKind.READ) ? Visit.Kind.INTERLEAVED_READ : Visit.Kind.INTERLEAVED_WRITE;
     }
 
     private boolean isAllowedNow(Disturbance disturbance, ClientRequest request) {

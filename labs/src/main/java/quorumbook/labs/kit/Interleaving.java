@@ -29,12 +29,8 @@ final class Interleaving {
 
     void run(Call firstCall) throws Exception {
         second.prepare();
-        String pause = "{0} pauses here, and {1} runs";
-        run.disturb(first, Disturbance.change(pause, this::runSecond, first.name(), second.name()));
-        run.disturb(
-                second,
-                Disturbance.change(pause, this::runFirst, second.name(), first.name())
-                        .onlyInRecovery());
+        run.disturb(first, Disturbance.pause(first, second, this::runSecond));
+        run.disturb(second, Disturbance.pause(second, first, this::runFirst).onlyInRecovery());
         if (first.start(firstCall)
                 .awaitEnd(run.bench().patience(), Worker.CALL_TIMEOUT)
                 .isEmpty()) {

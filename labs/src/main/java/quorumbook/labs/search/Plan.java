@@ -19,6 +19,11 @@ public record Plan(int scenario, List<Injection> injections) {
                 scenario, Stream.concat(injections.stream(), Stream.of(next)).toList());
     }
 
+    /** The case with the first injection alone. */
+    Plan first() {
+        return new Plan(scenario, injections.subList(0, 1));
+    }
+
     public boolean repeats() {
         return injections.stream().anyMatch(injection -> injection.times() > 1);
     }

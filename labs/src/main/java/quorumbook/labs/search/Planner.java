@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,11 +35,27 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
         int left = budget - singles.size();
         List<Plan> repeats = repeats(singles, Math.min(MAX_REPEATS, (left + 1) / 2));
         List<Plan> pairs = singles.stream()
-                .flatMap(trace ->
-                        possible(recovery(trace)).map(next -> trace.plan().then(next.once())))
+                .flatMap(trace -> possible(secondPoints(trace, singles))
+                        .map(next -> trace.plan().then(next.once())))
                 .toList();
-        return Stream.concat(sample(pairs, left - repeats.size()).stream(), repeats.stream())
-                .toList();
+        Set<Plan> interleaved =
+                singles.stream().filter(Trace::isInterleaved).map(Trace::plan).collect(Collectors.toSet());
+        List<Plan> chosen = sample(
+                pairs,
+                left - repeats.size(),
+                group -> interleaved.contains(group.get(0).first()) ? Interleavings.extremes(group) : ends(group));
+        return Stream.concat(chosen.stream(), repeats.stream()).toList();
+    }
+
+    private List<Visit> secondPoints(Trace single, List<Trace> singles) {
+        if (!single.isInterleaved()) {
+            return recovery(single);
+        }
+        return Interleavings.secondPauses(
+                single,
+                Stream.concat(undisturbed.stream(), singles.stream())
+                        .filter(trace -> trace.plan().scenario() == single.plan().scenario())
+                        .toList());
     }
 
     /** An operation that only the recovery uses may have a retry limit of its own. */
@@ -74,16 +91,23 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
         return visits.stream().flatMap(visit -> visit.possible().stream());
     }
 
-    /** Takes the first plan of each group of similar ones, then the last of each, then others at random. The order stays. */
+    private static Stream<Plan> ends(List<Plan> group) {
+        return Stream.of(group.get(0), group.get(group.size() - 1));
+    }
+
     private List<Plan> sample(List<Plan> plans, int limit) {
+        return sample(plans, limit, Planner::ends);
+    }
+
+    /** Takes one plan of each group of similar ones in each round: the preferred ones, then others at random. The order stays. */
+    private List<Plan> sample(List<Plan> plans, int limit, Function<List<Plan>, Stream<Plan>> preferred) {
         Comparator<Plan> atRandom = Comparator.comparingLong(
                 plan -> new SplittableRandom(seed + plan.id().hashCode()).nextLong());
         Map<Plan, Integer> rounds = new HashMap<>();
         for (List<Plan> group :
                 plans.stream().collect(Collectors.groupingBy(Planner::group)).values()) {
             List<Plan> ordered = Stream.concat(
-                            Stream.of(group.get(0), group.get(group.size() - 1)),
-                            group.stream().sorted(atRandom))
+                            preferred.apply(group), group.stream().sorted(atRandom))
                     .distinct()
                     .toList();
             for (int round = 0; round < ordered.size(); round++) {

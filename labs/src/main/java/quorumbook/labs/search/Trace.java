@@ -10,7 +10,7 @@ public record Trace(Plan plan, List<Visit> visits) {
 
     /** The visits that only this case's disturbance has caused: those after it, without the end that the undisturbed case has too. */
     List<Visit> recovery(Trace undisturbed) {
-        Point disturbed = plan.injections().get(0).point();
+        Point disturbed = firstPoint();
         List<Visit> now = after(disturbed);
         List<Visit> usual = undisturbed.after(disturbed);
         int common = 0;
@@ -23,7 +23,17 @@ public record Trace(Plan plan, List<Visit> visits) {
         return now.subList(0, now.size() - common);
     }
 
-    private List<Visit> after(Point point) {
+    /** Where the first disturbance was planned. */
+    Point firstPoint() {
+        return plan.injections().get(0).point();
+    }
+
+    /** Whether the first disturbance was the pause of an interleaved call. */
+    boolean isInterleaved() {
+        return visits.stream().anyMatch(visit -> visit.point().equals(firstPoint()) && visit.kind() != Visit.Kind.PLAIN);
+    }
+
+    List<Visit> after(Point point) {
         return visits.stream()
                 .dropWhile(visit -> !visit.point().equals(point))
                 .skip(1)

@@ -3,8 +3,19 @@ package quorumbook.labs.search;
 import java.util.List;
 
 /** A point that a run has passed, with everything that could have been injected there. */
-public record Visit(Point point, List<Injection> possible) {
+public record Visit(Point point, List<Injection> possible, Kind kind) {
+    /** Among two interleaved calls, it matters for the choice of cases which requests only read. */
+    public enum Kind {
+        PLAIN,
+        INTERLEAVED_READ,
+        INTERLEAVED_WRITE
+    }
+
     public Visit {
         possible = List.copyOf(possible);
+    }
+
+    public Visit(Point point, List<Injection> possible) {
+        this(point, possible, Kind.PLAIN);
     }
 }

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlannerTest {
     private static final Plan PLAIN = Plan.undisturbed(0);
@@ -62,6 +65,54 @@ class PlannerTest {
                 .isNotEqualTo(new Planner(many, 9, 2).singles())
                 .extracting(Plan::id)
                 .contains("s1, d1 at a get 1", "s1, d1 at a get 100", "s1, d1 at a set 1");
+    }
+
+    /** The cases in which both workers pause. The first worker is "a", the second "b", and only "get" reads. */
+    private static List<String> pairs(int budget, long seed, String first, String second) {
+        List<Visit> firsts = interleaved("a", first);
+        Planner planner = new Planner(List.of(new Trace(PLAIN, firsts)), budget, seed);
+        List<Trace> singles = new ArrayList<>();
+        for (Plan plan : planner.singles()) {
+            List<Visit> visits = new ArrayList<>(firsts);
+            int paused = firsts.stream().map(Visit::point).toList().indexOf(plan.injections().get(0).point());
+            visits.addAll(paused + 1, interleaved("b", second));
+            singles.add(new Trace(plan, visits));
+        }
+        return planner.followUps(singles).stream()
+                .map(plan -> plan.id().replace("s1, ", "").replace("d1 at ", ""))
+                .toList();
+    }
+
+    private static List<Visit> interleaved(String worker, String operations) {
+        return trace(PLAIN, 1, operations).visits().stream()
+                .map(visit -> new Point(worker, visit.point().operation(), visit.point().occurrence()))
+                .map(point -> new Visit(
+                        point,
+                        List.of(new Injection(point, 0, 1)),
+                        point.operation().equals("get") ? Visit.Kind.INTERLEAVED_READ : Visit.Kind.INTERLEAVED_WRITE))
+                .toList();
+    }
+
+    @Test
+    void twoWritersAreInterleavedInEachOrderThatNoSingleCaseHas() {
+        assertThat(pairs(24, 1, "get get set", "get get set"))
+                .containsExactly("a get 1, b get 1", "a get 1, b get 2", "a get 2, b get 1", "a get 2, b get 2");
+    }
+
+    @Test
+    void aReaderResumesAfterEachWriteOfTheWriterButNotAfterItsReads() {
+        assertThat(pairs(24, 1, "get get", "get set get delete delete get"))
+                .containsExactly("a get 1, b set 1", "a get 1, b delete 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 11, 100})
+    void aReaderThatHasJustBegunMeetsAWriterThatHasAlmostFinished(int chunks) {
+        String reader = "get get " + "get ".repeat(chunks);
+        String writer = "get create create set get " + "delete ".repeat(chunks + 1);
+
+        assertThat(LongStream.range(0, 20))
+                .allSatisfy(seed -> assertThat(pairs(24, seed, reader, writer)).contains("a get 1, b delete " + chunks));
     }
 
     @Test
