@@ -55,8 +55,7 @@ public final class CompareAndSet extends Exercise {
                                 run -> conflicts(run).expectCounted(1),
                                 run -> updateInBetween(run).expectCounted(1),
                                 CompareAndSet::inTurn),
-                        COUNTED.holdsWhen("two JVMs increment at once", CompareAndSet::race)
-                                .budget(6),
+                        COUNTED.holdsWhen("two JVMs increment at once", CompareAndSet::race),
                         NOT_TWICE
                                 .holdsWhen("a reply is lost", CompareAndSet::lostReply)
                                 .budget(15),

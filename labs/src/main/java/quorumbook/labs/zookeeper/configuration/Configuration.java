@@ -41,8 +41,7 @@ public final class Configuration extends Exercise {
                         PUBLISHED_ONCE
                                 .holdsWhen(
                                         "two publishers publish the same revision",
-                                        run -> new ConfigScenarios(run).race())
-                                .budget(9),
+                                        run -> new ConfigScenarios(run).race()),
                         PUBLISHED_ONCE
                                 .holdsWhen(
                                         "a publisher loses its connection", run -> new ConfigScenarios(run).lostWrite())

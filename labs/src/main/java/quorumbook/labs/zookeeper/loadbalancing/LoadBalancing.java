@@ -70,8 +70,7 @@ public final class LoadBalancing extends Exercise {
                         RUSH_PREDICTED.holdsWhen(JOIN_AT_ZERO, run -> run.noteInTrial(RUSH, joinAtZero(run))),
                         NOT_LOST.holdsWhen("other clients choose meanwhile", LoadBalancing::rivals)
                                 .budget(12),
-                        NOT_LOST.holdsWhen("two clients choose at once", LoadBalancing::race)
-                                .budget(7),
+                        NOT_LOST.holdsWhen("two clients choose at once", LoadBalancing::race),
                         SKIPS_LEAVER
                                 .holdsWhen("a server leaves while a client chooses", LoadBalancing::leave)
                                 .budget(15),

@@ -50,8 +50,7 @@ public final class Multi extends Exercise {
                                 .holdsWhen("another client writes meanwhile", Multi::payments)
                                 .budget(21),
                         NO_LOST_UPDATE
-                                .holdsWhen("two clients transfer at once", Multi::race)
-                                .budget(4),
+                                .holdsWhen("two clients transfer at once", Multi::race),
                         NO_OVERDRAFT
                                 .holdsWhen("another client empties the source meanwhile", Multi::emptied)
                                 .budget(12),

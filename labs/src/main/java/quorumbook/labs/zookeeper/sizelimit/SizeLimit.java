@@ -61,7 +61,6 @@ public final class SizeLimit extends Exercise {
                                 .parallelism(PARALLELISM),
                         WHOLE_IF_REPLACED
                                 .holdsWhen("load and store overlap", DocumentScenarios::bothPaused)
-                                .budget(16)
                                 .parallelism(PARALLELISM),
                         WHOLE_IF_REPLACED
                                 .holdsWhen("the document is replaced again and again", DocumentScenarios::replacedOften)
