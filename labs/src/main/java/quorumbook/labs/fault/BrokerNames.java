@@ -26,7 +26,13 @@ import org.apache.kafka.common.requests.RequestUtils;
 record BrokerNames(Map<Integer, Integer> links) {
     private static final int LENGTH = 4;
     private static final Set<ApiKeys> NAMING = Set.of(
-            ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER, ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
+            ApiKeys.METADATA,
+            ApiKeys.FIND_COORDINATOR,
+            ApiKeys.DESCRIBE_CLUSTER,
+            ApiKeys.PRODUCE,
+            ApiKeys.FETCH,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.SHARE_ACKNOWLEDGE);
 
     static boolean areIn(ApiKeys reply) {
         return NAMING.contains(reply);

@@ -41,9 +41,9 @@ final class InterceptedKafka implements Conversation {
             return relay.request(frame);
         }
         RequestHeader header = RequestHeader.parse(buffer.position(LENGTH));
-        AbstractRequest parsed =
-                AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer))
-                        .request;
+        AbstractRequest parsed = AbstractRequest.parseRequest(
+                        header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer))
+                .request;
         Optional<ClientRequest> described = KafkaDecoder.describe(parsed, kinds);
         if (described.isEmpty() || repeatsLastCommit(parsed)) {
             return relay.request(frame);

@@ -37,7 +37,8 @@ final class Interleavings {
     static Stream<Plan> extremes(List<Plan> pairs) {
         return Stream.of(pairs.get(0), pairs.get(pairs.size() - 1)).flatMap(end -> {
             List<Plan> sameFirstPause = pairs.stream()
-                    .filter(pair -> pair.injections().get(0).equals(end.injections().get(0)))
+                    .filter(pair ->
+                            pair.injections().get(0).equals(end.injections().get(0)))
                     .toList();
             return Stream.of(sameFirstPause.get(0), sameFirstPause.get(sameFirstPause.size() - 1));
         });

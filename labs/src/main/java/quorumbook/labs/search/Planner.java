@@ -54,7 +54,8 @@ public record Planner(List<Trace> undisturbed, int budget, long seed) {
         return Interleavings.secondPauses(
                 single,
                 Stream.concat(undisturbed.stream(), singles.stream())
-                        .filter(trace -> trace.plan().scenario() == single.plan().scenario())
+                        .filter(trace ->
+                                trace.plan().scenario() == single.plan().scenario())
                         .toList());
     }
 

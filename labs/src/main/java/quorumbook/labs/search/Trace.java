@@ -30,7 +30,8 @@ public record Trace(Plan plan, List<Visit> visits) {
 
     /** Whether the first disturbance was the pause of an interleaved call. */
     boolean isInterleaved() {
-        return visits.stream().anyMatch(visit -> visit.point().equals(firstPoint()) && visit.kind() != Visit.Kind.PLAIN);
+        return visits.stream()
+                .anyMatch(visit -> visit.point().equals(firstPoint()) && visit.kind() != Visit.Kind.PLAIN);
     }
 
     List<Visit> after(Point point) {

@@ -83,11 +83,13 @@ class ConversationTest {
     void takesNoTransactionThatFailedForOneThatWasDone() throws IOException {
         MultiOperationRecord transaction = new MultiOperationRecord(List.of(Op.delete("/a", 7), Op.delete("/b", 7)));
         conversation.request(record(1, MULTI, transaction));
-        assertThat(conversation.reply(multiReply(1, new OpResult.ErrorResult(0), new OpResult.ErrorResult(BAD_VERSION))))
+        assertThat(conversation.reply(
+                        multiReply(1, new OpResult.ErrorResult(0), new OpResult.ErrorResult(BAD_VERSION))))
                 .isPresent();
 
         conversation.request(record(2, MULTI, transaction));
-        assertThat(conversation.reply(multiReply(2, new OpResult.DeleteResult(), new OpResult.DeleteResult()))).isEmpty();
+        assertThat(conversation.reply(multiReply(2, new OpResult.DeleteResult(), new OpResult.DeleteResult())))
+                .isEmpty();
     }
 
     private static byte[] multiReply(int xid, OpResult... results) throws IOException {

@@ -67,7 +67,8 @@ class InterceptedKafkaTest {
         response.responses()
                 .add(new ShareFetchResponseData.ShareFetchableTopicResponse()
                         .setPartitions(List.of(new ShareFetchResponseData.PartitionData()
-.setRecords(MemoryRecords.EMPTY).setAcknowledgeErrorCode(Errors.INVALID_RECORD_STATE.code()))));
+                                .setRecords(MemoryRecords.EMPTY)
+                                .setAcknowledgeErrorCode(Errors.INVALID_RECORD_STATE.code()))));
 
         reply(send(request), response);
 
@@ -142,7 +143,8 @@ class InterceptedKafkaTest {
     private RequestHeader send(ApiMessage request) throws IOException {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         RequestHeader header = new RequestHeader(key, key.latestVersion(), "client", seen.size());
-        byte[] frame = frame(RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion()));
+        byte[] frame =
+                frame(RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion()));
         assertThat(conversation.request(frame)).isPresent();
         return header;
     }
@@ -153,7 +155,8 @@ class InterceptedKafkaTest {
         byte[] frame =
                 frame(RequestUtils.serialize(header.data(), header.headerVersion(), response, request.apiVersion()));
         ByteBuffer relayed = ByteBuffer.wrap(conversation.reply(frame).orElseThrow());
-        return AbstractResponse.parseResponse(relayed.position(Integer.BYTES), request).data();
+        return AbstractResponse.parseResponse(relayed.position(Integer.BYTES), request)
+                .data();
     }
 
     private static byte[] frame(ByteBuffer body) {

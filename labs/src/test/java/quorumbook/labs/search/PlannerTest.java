@@ -74,7 +74,10 @@ class PlannerTest {
         List<Trace> singles = new ArrayList<>();
         for (Plan plan : planner.singles()) {
             List<Visit> visits = new ArrayList<>(firsts);
-            int paused = firsts.stream().map(Visit::point).toList().indexOf(plan.injections().get(0).point());
+            int paused = firsts.stream()
+                    .map(Visit::point)
+                    .toList()
+                    .indexOf(plan.injections().get(0).point());
             visits.addAll(paused + 1, interleaved("b", second));
             singles.add(new Trace(plan, visits));
         }
@@ -85,7 +88,8 @@ class PlannerTest {
 
     private static List<Visit> interleaved(String worker, String operations) {
         return trace(PLAIN, 1, operations).visits().stream()
-                .map(visit -> new Point(worker, visit.point().operation(), visit.point().occurrence()))
+                .map(visit -> new Point(
+                        worker, visit.point().operation(), visit.point().occurrence()))
                 .map(point -> new Visit(
                         point,
                         List.of(new Injection(point, 0, 1)),
@@ -112,7 +116,8 @@ class PlannerTest {
         String writer = "get create create set get " + "delete ".repeat(chunks + 1);
 
         assertThat(LongStream.range(0, 20))
-                .allSatisfy(seed -> assertThat(pairs(24, seed, reader, writer)).contains("a get 1, b delete " + chunks));
+                .allSatisfy(
+                        seed -> assertThat(pairs(24, seed, reader, writer)).contains("a get 1, b delete " + chunks));
     }
 
     @Test

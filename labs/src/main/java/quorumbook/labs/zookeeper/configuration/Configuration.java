@@ -38,10 +38,8 @@ public final class Configuration extends Exercise {
                         PUBLISHED_ONCE.holdsWhen(
                                 "a revision is published out of order",
                                 run -> new ConfigScenarios(run).wrongRevisions()),
-                        PUBLISHED_ONCE
-                                .holdsWhen(
-                                        "two publishers publish the same revision",
-                                        run -> new ConfigScenarios(run).race()),
+                        PUBLISHED_ONCE.holdsWhen(
+                                "two publishers publish the same revision", run -> new ConfigScenarios(run).race()),
                         PUBLISHED_ONCE
                                 .holdsWhen(
                                         "a publisher loses its connection", run -> new ConfigScenarios(run).lostWrite())

@@ -49,8 +49,7 @@ public final class Multi extends Exercise {
                         NO_LOST_UPDATE
                                 .holdsWhen("another client writes meanwhile", Multi::payments)
                                 .budget(21),
-                        NO_LOST_UPDATE
-                                .holdsWhen("two clients transfer at once", Multi::race),
+                        NO_LOST_UPDATE.holdsWhen("two clients transfer at once", Multi::race),
                         NO_OVERDRAFT
                                 .holdsWhen("another client empties the source meanwhile", Multi::emptied)
                                 .budget(12),
