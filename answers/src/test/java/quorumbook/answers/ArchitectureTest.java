@@ -6,6 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +39,24 @@ class ArchitectureTest {
         JavaClasses broken = BROKEN.that(resideInAPackage(rule.broken() + ".."));
 
         assertThat(rule.rule().evaluate(broken).hasViolation()).isTrue();
+    }
+
+    /** A wait for a condition that never holds is a sleep, which {@link Rule#ONLY_EVENTUALLY_SLEEPS} cannot see in a class file. */
+    @Test
+    void aFixedWaitIsAPauseThatSaysWhy() throws IOException {
+        Pattern neverHolds = Pattern.compile("\\b(holds|quiet|look)\\((?:[^;()]|\\([^;()]*\\))*?\\(\\) -> false\\b");
+        List<String> waiting = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Answers.HOME.resolve("labs/src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (neverHolds.matcher(Files.readString(file)).find()) {
+                    waiting.add(file.getFileName().toString());
+                }
+            }
+        }
+
+        assertThat(waiting)
+                .as("only the implementation of pause(…) waits for nothing")
+                .containsExactly("Patience.java");
     }
 
     @Test

@@ -87,6 +87,16 @@ public final class Patience {
         return noise ? measured() : silence(least);
     }
 
+    /** As {@link Eventually#pause}, but a cancelled case ends it. */
+    public void pause(Duration duration, String why) throws InterruptedException {
+        holds(duration, () -> false);
+    }
+
+    /** A pause in which the learner's program is to do something. On a starved machine it lasts longer, as {@link #quiet} does. */
+    public Waited pauseForProgram(Duration least, String why) throws InterruptedException {
+        return quiet(least, () -> false);
+    }
+
     private Waited silence(Duration least) {
         Waited all = measured();
         return new Waited(Math.min(all.millis(), least.toMillis()), all.sparedMillis(), 0, all.processors());

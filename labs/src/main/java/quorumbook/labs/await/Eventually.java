@@ -83,4 +83,13 @@ public final class Eventually {
     public static boolean holds(Duration deadline, Callable<Boolean> condition) throws InterruptedException {
         return look(deadline, condition, Boolean::booleanValue).satisfied();
     }
+
+    /**
+     * Waits for a fixed time. Use it only where there is no condition to wait for.
+     *
+     * @param why tells the reader of the code what happens meanwhile
+     */
+    public static void pause(Duration duration, String why) throws InterruptedException {
+        Thread.sleep(duration.toMillis());
+    }
 }

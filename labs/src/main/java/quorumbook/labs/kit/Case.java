@@ -145,9 +145,9 @@ public final class Case extends Trial {
         // Measuring the spare processor time costs some itself, so only the wait that decides the search's cases does
         // it.
         if (isBaseline) {
-            patience.quiet(quiet, () -> false);
+            patience.pauseForProgram(quiet, "the workers send their next requests");
         } else {
-            Eventually.look(quiet, quiet, () -> false, Boolean::booleanValue);
+            Eventually.pause(quiet, "the workers send their next requests");
         }
         lookSinceDisturbance(patience, MAX_SETTLING, () -> isQuietFor(quiet), Boolean::booleanValue);
     }

@@ -91,7 +91,7 @@ public final class Polling {
                 });
                 return;
             }
-            run.bench().patience().quiet(attempt == 0 ? SILENCE : Idle.MOMENT, () -> false);
+            run.pauseForProgram(attempt == 0 ? SILENCE : Idle.MOMENT, "late requests end");
         }
         run.violated(
                 Sentence.of("your program sends no requests"),

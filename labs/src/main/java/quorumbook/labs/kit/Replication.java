@@ -10,7 +10,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.NewTopic;
 import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
@@ -48,9 +47,7 @@ public final class Replication {
     /** Creates a topic with one partition, and waits until all replicas are ready. The first broker is the leader. */
     public static PartitionProbe createTopic(Bench bench, String topic, List<Integer> brokers, int minInSync)
             throws ExecutionException, InterruptedException {
-        NewTopic wanted = new NewTopic(topic, Map.of(0, brokers))
-                .configs(Map.of("min.insync.replicas", Integer.toString(minInSync)));
-        bench.admin().createTopics(List.of(wanted)).all().get();
+        Topics.createOn(bench, topic, Map.of(0, brokers), Map.of("min.insync.replicas", Integer.toString(minInSync)));
         PartitionProbe probe = new PartitionProbe(bench, topic);
         bench.note(probe.awaitFullyReplicated());
         return probe;

@@ -8,9 +8,9 @@ public final class ReportOrder {
     public static Disturbance changeDuring(Case run, String what, String description, Trial.Action action) {
         return Disturbance.change(description, () -> {
                     action.run();
-                    run.bench().patience().quiet(Idle.MOMENT, () -> false);
+                    run.pauseForProgram(Idle.MOMENT, "another thread reads");
                     run.settle();
-                    run.bench().patience().quiet(Idle.MOMENT, () -> false);
+                    run.pauseForProgram(Idle.MOMENT, "that thread reports");
                 })
                 .duringReport(what);
     }

@@ -83,7 +83,9 @@ public final class ShareGroup {
                             wait,
                             () -> workers.failedMember().isPresent()
                                     || lag.call().equals("0"))) {
-                break;
+                // This records the wait, or the member's failure, without asking the broker again.
+                workers.await("the lag", "0", Worker.CALL_TIMEOUT, () -> "0");
+                return;
             }
             addRecord.run();
         }

@@ -47,6 +47,20 @@ public final class Topics {
         TopicProbe.ends(bench.admin(), TopicProbe.current(bench, topic));
     }
 
+    /**
+     * Creates a topic on these brokers, and does not wait for its leaders.
+     *
+     * @param replicas for each partition its brokers, the leader first
+     */
+    public static void createOn(
+            Bench bench, String topic, Map<Integer, List<Integer>> replicas, Map<String, String> settings)
+            throws ExecutionException, InterruptedException {
+        bench.admin()
+                .createTopics(List.of(new NewTopic(topic, replicas).configs(settings)))
+                .all()
+                .get();
+    }
+
     /** Creates a topic for this trial alone, named after the given value {@code topic}, and returns its name. */
     public static String fresh(Trial trial, String purpose, int partitions)
             throws ExecutionException, InterruptedException {

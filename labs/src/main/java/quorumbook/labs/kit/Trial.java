@@ -245,6 +245,11 @@ public sealed class Trial permits Case {
         return patience.look(timeout, value, condition);
     }
 
+    /** See {@link Patience#pauseForProgram}. */
+    public Waited pauseForProgram(Duration least, String why) throws InterruptedException {
+        return bench.patience().pauseForProgram(least, why);
+    }
+
     /** Ends the scenario here unless the condition holds. Use it when what was recorded already fails a check. */
     public void continueIf(boolean condition) {
         if (!condition) {

@@ -37,7 +37,7 @@ final class WorkerExpectations {
                     patience,
                     Worker.REACTION_TIMEOUT,
                     () -> {
-                        patience.holds(RETRY_INTERVAL, () -> false);
+                        patience.pause(RETRY_INTERVAL, "the calls must not fill the history");
                         return worker.start(next).awaitUnrecorded();
                     },
                     isFinal));

@@ -107,7 +107,7 @@ final class ReferenceProducers implements AutoCloseable {
         KafkaSender sender = Objects.requireNonNull(byAcks.get("1"));
         Future<?> unused = sender.send(topic("1"), "k", "last fetch");
         sender.flush();
-        Eventually.holds(LAST_FETCH, () -> false);
+        Eventually.pause(LAST_FETCH, "the leader answers the last fetches");
     }
 
     /** Returns when the fate of every record is known. */

@@ -14,10 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
@@ -39,6 +36,7 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Topics;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.probe.ReplicaProbe;
@@ -55,6 +53,17 @@ public final class AddABroker extends Exercise {
             "replicas-at-first",
             "You start kafka4. How many of the 16 replicas does Kafka move to it automatically?",
             AnswerType.number());
+    private static final Map<String, Object> SHOP_SETTINGS = Map.of(
+            "enable.metrics.push",
+            false,
+            "linger.ms",
+            0,
+            "max.block.ms",
+            3_000,
+            "request.timeout.ms",
+            3_000,
+            "delivery.timeout.ms",
+            6_000);
     private static final Note<List<String>> DOWN = Note.words("brokers down", " ");
     private static final Note<String> TOPIC_ID = Note.text("topic id");
 
@@ -75,26 +84,11 @@ public final class AddABroker extends Exercise {
         Map<Integer, List<Integer>> replicas = new TreeMap<>();
         IntStream.range(0, PARTITIONS)
                 .forEach(partition -> replicas.put(partition, List.of(partition % 3 + 1, (partition + 1) % 3 + 1)));
-        bench.admin().createTopics(List.of(new NewTopic(topic, replicas))).all().get();
+        Topics.createOn(bench, topic, replicas, Map.of());
         new ReplicaProbe(bench).await(List.of(topic), TIMEOUT, "get its leaders", ReplicaProbe::isFullyInSync);
         String id = TopicProbe.current(bench, topic).id();
         bench.journal().note(at -> TOPIC_ID.event(at, id));
-        KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        bench.cluster().bootstrapServers(),
-                        "enable.metrics.push",
-                        false,
-                        "linger.ms",
-                        0,
-                        "max.block.ms",
-                        3_000,
-                        "request.timeout.ms",
-                        3_000,
-                        "delivery.timeout.ms",
-                        6_000),
-                new StringSerializer(),
-                new StringSerializer());
+        var producer = Topics.producer(bench, SHOP_SETTINGS);
         Load.start(
                 bench,
                 () -> producer.close(Duration.ZERO),

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
@@ -39,10 +38,7 @@ final class ClickTopic {
     ClickTopic(Case run) throws Exception {
         this.topic = Topics.fresh(run, "case", PARTITIONS);
         this.stem = "c" + (10 + run.random().nextInt(90));
-        this.producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", run.cluster().bootstrapServers(), "enable.metrics.push", false),
-                new StringSerializer(),
-                new StringSerializer());
+        this.producer = Topics.producer(run.bench(), Map.of("enable.metrics.push", false));
         run.closeAtEnd(() -> producer.close(Duration.ZERO));
     }
 

@@ -94,7 +94,7 @@ final class ConsumeScenarios {
         run.bench()
                 .patience()
                 .holds(Worker.CALL_TIMEOUT, () -> nextState().members().size() == members.size());
-        run.bench().patience().holds(UNTIL_NEXT_HEARTBEAT, () -> false);
+        run.bench().patience().pause(UNTIL_NEXT_HEARTBEAT, "the members learn of the rebalance");
         first.release();
         awaitStable();
         expectEachProcessedOnce();
@@ -196,7 +196,7 @@ final class ConsumeScenarios {
 
     /** Describing a group takes several requests, and many cases wait for a rebalance at once. */
     private GroupStatus nextState() throws Exception {
-        Eventually.look(PROBE_INTERVAL, PROBE_INTERVAL, () -> false, Boolean::booleanValue);
+        Eventually.pause(PROBE_INTERVAL, "the probes must not load the broker");
         return group.state();
     }
 

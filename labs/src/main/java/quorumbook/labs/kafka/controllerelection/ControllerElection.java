@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
@@ -16,6 +15,7 @@ import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Topics;
 
 /**
  * In ZooKeeper mode, the broker that creates one ephemeral znode first is the controller. The lab watches that znode from the start,
@@ -77,10 +77,7 @@ public final class ControllerElection extends Exercise {
         Map<Integer, List<Integer>> replicas = IntStream.range(0, BROKERS)
                 .boxed()
                 .collect(Collectors.toMap(partition -> partition, ControllerElection::replicas));
-        bench.admin()
-                .createTopics(List.of(new NewTopic(bench.given().value("topic"), replicas)))
-                .all()
-                .get();
+        Topics.createOn(bench, bench.given().value("topic"), replicas, Map.of());
         ControllerZnodes znodes = new ControllerZnodes(bench);
         znodes.makeController(FIRST_CONTROLLER);
         znodes.awaitLeaders();

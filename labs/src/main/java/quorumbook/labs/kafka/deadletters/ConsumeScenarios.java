@@ -189,7 +189,7 @@ final class ConsumeScenarios {
 
     private void crashAfter(Duration delay) throws Exception {
         crashed = true;
-        run.bench().patience().quiet(delay, () -> false);
+        run.pauseForProgram(delay, "the program goes on before it crashes");
         group.crash(first, member -> true);
     }
 

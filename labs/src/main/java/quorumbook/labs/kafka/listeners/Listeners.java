@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -63,10 +62,7 @@ public final class Listeners extends Exercise {
         new ServerConfig(bench, NodeId.kafka(2)).set("advertised.listeners", "CLIENT://127.0.0.1:{kafka1.port}");
         bench.cluster().start(NodeId.kafka(2));
         awaitMetadata(bench, topic, any -> true);
-        bench.admin()
-                .createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1), 1, List.of(2)))))
-                .all()
-                .get();
+        Topics.createOn(bench, topic, Map.of(0, List.of(1), 1, List.of(2)), Map.of());
         var created =
                 awaitMetadata(bench, topic, seen -> !seen.partitionMetadata().isEmpty());
         bench.note(TOPIC_AT_FIRST.event(bench.clock().instant(), identity(created)));

@@ -93,7 +93,10 @@ final class CommitScenarios {
         first.holdAt(isRecord);
         append(FIRST_BATCH, RECORDS);
         awaitHold();
-        run.step("this report takes {0} s", () -> pause(SLOW_RECORD), SLOW_RECORD.toSeconds());
+        run.step(
+                "this report takes {0} s",
+                () -> run.pauseForProgram(SLOW_RECORD, "a commit in the background becomes due"),
+                SLOW_RECORD.toSeconds());
         first.releaseUntil(isRecord);
         awaitHold();
         crashWhileProcessing(group.lastReport(first, PROCESSED).orElseThrow());
@@ -115,13 +118,9 @@ final class CommitScenarios {
     }
 
     private void crashAfter(Duration delay) throws Exception {
-        pause(delay);
+        run.pauseForProgram(delay, "the program goes on before it crashes");
         group.crash(first, member -> true);
         crashed = true;
-    }
-
-    private void pause(Duration time) throws InterruptedException {
-        run.bench().patience().quiet(time, () -> false);
     }
 
     /** The new record shows when the successor has passed all that it is going to repeat. */

@@ -140,7 +140,7 @@ final class WorkScenarios {
 
     private void crashAfter(Duration delay) throws Exception {
         crashed = true;
-        run.bench().patience().quiet(delay, () -> false);
+        run.pauseForProgram(delay, "the program goes on before it crashes");
         workers.crash(first, member -> true);
     }
 

@@ -12,12 +12,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import quorumbook.labs.Bench;
 import quorumbook.labs.kit.Measurement;
+import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.ReplicaProbe;
 
@@ -47,11 +47,11 @@ final class Benchmark implements AutoCloseable {
             }
             values.add(value);
         }
-        bench.admin()
-                .createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3)))
-                        .configs(Map.of("min.insync.replicas", "3", "file.delete.delay.ms", "0"))))
-                .all()
-                .get();
+        Topics.createOn(
+                bench,
+                topic,
+                Map.of(0, List.of(1, 2, 3)),
+                Map.of("min.insync.replicas", "3", "file.delete.delay.ms", "0"));
         new ReplicaProbe(bench)
                 .await(List.of(topic), Duration.ofSeconds(20), "get its replicas", ReplicaProbe::isFullyInSync);
     }

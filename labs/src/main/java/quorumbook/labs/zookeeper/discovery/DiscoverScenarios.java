@@ -45,7 +45,7 @@ final class DiscoverScenarios {
     void firstList() throws Exception {
         run.disturb(
                 worker,
-                change("this reply is slow", () -> run.bench().patience().quiet(Idle.MOMENT, () -> false)));
+                change("this reply is slow", () -> run.pauseForProgram(Idle.MOMENT, "discover may return too early")));
         worker.call(Call.of("discover", servers.path()));
         worker.expect(PICKS, servers.online());
     }
@@ -152,7 +152,7 @@ final class DiscoverScenarios {
     /** Each refused connection fails one read, so the action runs when a whole refresh has had time to fail. */
     private void outage(Trial.Action action) throws Exception {
         worker.cutOff(() -> {
-            run.bench().patience().quiet(Idle.MOMENT, () -> false);
+            run.pauseForProgram(Idle.MOMENT, "a whole refresh fails");
             action.run();
         });
     }

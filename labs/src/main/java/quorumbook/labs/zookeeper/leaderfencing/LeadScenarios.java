@@ -55,7 +55,7 @@ final class LeadScenarios {
         awaitOneLeader();
         leader.release();
         String expected = "it writes about every 100 ms";
-        run.bench().patience().holds(Duration.ofSeconds(1), () -> false);
+        run.bench().patience().pause(Duration.ofSeconds(1), "the writes are counted");
         int count = run.await(
                 Worker.REACTION_TIMEOUT,
                 () -> writes(leader).size(),

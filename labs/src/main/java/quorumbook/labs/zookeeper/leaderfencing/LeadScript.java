@@ -123,9 +123,9 @@ final class LeadScript {
         Patience whole = trial.bench().patience();
         whole.holds(TAKE_OVER, () -> storage.writes(old) > 0);
         for (int silence = 0; silence < SILENCES; silence++) {
-            whole.holds(Polling.SILENCE.dividedBy(3), () -> false);
+            whole.pause(Polling.SILENCE.dividedBy(3), "the old leader reconnects");
             int before = storage.writes(old);
-            Waited quiet = trial.bench().patience().quiet(Polling.SILENCE, () -> false);
+            Waited quiet = trial.pauseForProgram(Polling.SILENCE, "the old leader may write again");
             if (storage.writes(old) == before) {
                 trial.note(STEPPED_DOWN, true, Optional.of(quiet));
                 return;

@@ -6,7 +6,6 @@ import java.util.Optional;
 import quorumbook.labs.fault.Handshake;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
@@ -183,7 +182,7 @@ final class Contender {
 
     /** Lets a copy that has lost the lock return from its report, once its watchers have had time to learn of the loss. */
     void resume() throws Exception {
-        Waited unused = run.bench().patience().quiet(Polling.SILENCE, () -> false);
+        run.pauseForProgram(Polling.SILENCE, "its watchers learn of the loss");
         run.step("report(\"acquired\") returns in {0}", worker::release, worker.name());
     }
 

@@ -99,6 +99,6 @@ final class Member {
         run.bench()
                 .patience()
                 .quiet(Polling.SILENCE, () -> worker.link().handshakes().size() >= 2 * connections);
-        run.bench().patience().quiet(Idle.MOMENT, () -> false);
+        run.pauseForProgram(Idle.MOMENT, "its watchers see the new connection");
     }
 }
