@@ -2,9 +2,12 @@ package quorumbook.agent;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
@@ -47,8 +50,10 @@ public final class GivenKafka {
     public static KafkaProducer<String, String> producer(Map<String, ?> more) {
         Map<String, Object> all = new HashMap<>(more);
         most.forEach((setting, limit) -> all.merge(setting, limit, (said, other) -> less(said, limit)));
+        Set<String> imposed = new HashSet<>(most.keySet());
+        imposed.removeIf(setting -> Objects.equals(all.get(setting), more.get(setting)));
         try {
-            return kept(producerOfText(all));
+            return kept(KafkaSettings.imposing(imposed, () -> producerOfText(all)));
         } catch (KafkaException e) {
             // Some settings do not go together, such as a time-out and the pause that it contains: the program's count.
             return kept(producerOfText(more));
@@ -62,9 +67,12 @@ public final class GivenKafka {
 
     private static KafkaProducer<String, String> producerOfText(Map<String, ?> more) {
         // In a transaction all records share one fate, and no callback tells it.
-        return most.isEmpty() || more.containsKey("transactional.id")
-                ? new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
-                : new TellingProducer(configuration(more));
+        if (!most.isEmpty() && !more.containsKey("transactional.id")) {
+            return new TellingProducer(configuration(more));
+        }
+        return WorkerLogs.areKept()
+                ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
+                : new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer());
     }
 
     /** A consumer of text in that group, from the earliest offset if the group has none yet. */
@@ -73,8 +81,14 @@ public final class GivenKafka {
         configuration.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         configuration.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         configuration.putAll(more);
-        KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(configuration(configuration), new StringDeserializer(), new StringDeserializer());
+        Map<String, Object> all = configuration(configuration);
+        KafkaConsumer<String, String> consumer = KafkaSettings.imposing(
+                more.containsKey(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)
+                        ? Set.of()
+                        : Set.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG),
+                () -> WorkerLogs.areKept()
+                        ? new TracedConsumer<>(all, new StringDeserializer(), new StringDeserializer())
+                        : new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
         ProgramResources.track(consumer);
         return consumer;
     }

@@ -72,7 +72,10 @@ public final class Instance {
 
     /** The instance that started this thread, such as a client's event thread. */
     static Optional<Instance> ofThread() {
-        Thread thread = Thread.currentThread();
+        return of(Thread.currentThread());
+    }
+
+    static Optional<Instance> of(Thread thread) {
         ThreadGroup group = thread instanceof ForkJoinWorkerThread ? null : thread.getThreadGroup();
         while (group != null && !(group instanceof Threads)) {
             group = group.getParent();
@@ -95,6 +98,10 @@ public final class Instance {
     /** A string argument of the current call. */
     public static String argument(int index) {
         return ofCaller().orElseThrow().arguments.get(index);
+    }
+
+    int id() {
+        return id;
     }
 
     Environment environment() {

@@ -1,5 +1,6 @@
 package quorumbook.agent;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -9,7 +10,7 @@ final class LearnerFrames {
 
     private LearnerFrames() {}
 
-    private static boolean isOwn(StackTraceElement frame) {
+    static boolean isOwn(StackTraceElement frame) {
         return "learner".equals(frame.getClassLoaderName())
                 && !frame.getClassName().equals("quorumbook.Workbook");
     }
@@ -18,6 +19,14 @@ final class LearnerFrames {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
                 .filter(LearnerFrames::isOwn)
                 .findFirst());
+    }
+
+    /** Several, since the innermost may belong to a predefined method, which only the other side can tell. */
+    static List<StackTraceElement> callers() {
+        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
+                .filter(LearnerFrames::isOwn)
+                .limit(ClientActivity.MAX_FRAMES)
+                .toList());
     }
 
     static Thrown only(Thrown thrown) {

@@ -12,7 +12,8 @@ import org.slf4j.helpers.MessageFormatter;
  * Prints what the learner's own code logs at INFO and above, and nothing from the libraries.
  *
  * <p>Both client libraries log their addresses in the client's constructor, before they connect. Neither has another hook
- * that sees every client, so this is where {@link UsualAddresses} refuses one, and where {@link QuickReconnect} is installed.
+ * that sees every client, so this is where {@link UsualAddresses} refuses one, where {@link QuickReconnect} is installed,
+ * and where {@link KafkaSettings} are noted.
  */
 final class LearnerLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
@@ -55,6 +56,9 @@ final class LearnerLogger extends LegacyAbstractLogger {
             }
         } else if (isKafkaConfiguration(name)) {
             UsualAddresses.refuseKafkaConfiguration(message);
+            if (WorkerLogs.areKept()) {
+                KafkaSettings.logged(message);
+            }
         } else {
             // JShell puts each class into a wrapper, whose name means nothing to the learner.
             System.err.println(level + " " + name.replaceFirst("^REPL\\.\\$JShell\\$\\w+\\$", "") + " - " + message);

@@ -14,7 +14,13 @@ import java.util.List;
  * @param requests all so far, or none
  */
 public record LogBatch(
-        int instance, long nanos, boolean fetched, long omitted, List<LogEntry> entries, List<SentRequest> requests) {
+        int instance,
+        long nanos,
+        boolean fetched,
+        long omitted,
+        List<LogEntry> entries,
+        List<SentRequest> requests,
+        ClientActivity activity) {
     byte[] bytes() {
         return Message.of(Answer.VALUE, out -> {
             out.writeInt(instance);
@@ -25,6 +31,7 @@ public record LogBatch(
             for (LogEntry entry : entries) {
                 entry.write(out);
             }
+            activity.write(out);
             out.writeInt(requests.size());
             for (SentRequest request : requests) {
                 request.write(out);
@@ -35,8 +42,13 @@ public record LogBatch(
     public static LogBatch read(byte[] payload) throws IOException {
         try (DataInputStream in = Message.open(payload)) {
             in.skipNBytes(1);
-            return new LogBatch(
-                    in.readInt(), in.readLong(), in.readBoolean(), in.readLong(), readEntries(in), readRequests(in));
+            int instance = in.readInt();
+            long nanos = in.readLong();
+            boolean fetched = in.readBoolean();
+            long omitted = in.readLong();
+            List<LogEntry> entries = readEntries(in);
+            ClientActivity activity = ClientActivity.read(in);
+            return new LogBatch(instance, nanos, fetched, omitted, entries, readRequests(in), activity);
         }
     }
 

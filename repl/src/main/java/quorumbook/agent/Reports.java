@@ -49,6 +49,9 @@ public final class Reports {
 
     /** Returns once it was taken in; an interrupt is kept for later. */
     public static void report(String what, String value) {
+        if (WorkerLogs.areKept()) {
+            ClientTrace.current().note("report", () -> what + " " + value);
+        }
         Instance.ofCaller().map(Instance::reports).orElse(OF_THE_JVM).send(String.valueOf(what), String.valueOf(value));
     }
 

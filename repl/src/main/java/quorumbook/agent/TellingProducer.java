@@ -4,14 +4,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Callback;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** A producer of text; what all of them have told of records is kept, so that it can be compared with what a program makes of it. */
-final class TellingProducer extends KafkaProducer<String, String> {
+final class TellingProducer extends TracedProducer<String, String> {
     /** Whether a value was acknowledged, for those of which anything was told. */
     private static final Map<String, Boolean> FATES = new ConcurrentHashMap<>();
 

@@ -12,6 +12,7 @@ final class WorkerLog {
 
     private final int instance;
     private final RequestTrace requests = new RequestTrace();
+    private final ClientTrace clients = new ClientTrace();
     // Guarded by this.
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private LogTail unsent = new LogTail();
@@ -24,6 +25,10 @@ final class WorkerLog {
 
     RequestTrace requests() {
         return requests;
+    }
+
+    ClientTrace clients() {
+        return clients;
     }
 
     synchronized void print(byte[] bytes, int from, int length) {
@@ -61,19 +66,20 @@ final class WorkerLog {
 
     /** Leaves an unfinished line. */
     synchronized LogBatch takeLines() {
-        return take(false, List.of());
+        return take(false, List.of(), List.of());
     }
 
     synchronized LogBatch takeAll() {
         if (line.size() > 0) {
             endLine();
         }
-        return take(true, requests.all());
+        return take(true, requests.all(), closed ? List.of() : ThreadSamples.of(instance));
     }
 
-    private LogBatch take(boolean fetched, List<SentRequest> sent) {
+    private LogBatch take(boolean fetched, List<SentRequest> sent, List<ClientActivity.ThreadSample> threads) {
         LogTail taken = unsent;
         unsent = new LogTail();
-        return new LogBatch(instance, System.nanoTime(), fetched, taken.omitted(), taken.entries(), sent);
+        return new LogBatch(
+                instance, System.nanoTime(), fetched, taken.omitted(), taken.entries(), sent, clients.take(threads));
     }
 }

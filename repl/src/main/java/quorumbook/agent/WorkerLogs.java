@@ -78,6 +78,11 @@ public final class WorkerLogs {
         }
     }
 
+    /** Whether this JVM runs workers, and not the prompt's code. */
+    static boolean areKept() {
+        return capturing;
+    }
+
     static WorkerLog current() {
         return Instance.ofCaller().or(Instance::ofThread).map(Instance::log).orElse(OF_THE_JVM);
     }
@@ -116,7 +121,7 @@ public final class WorkerLogs {
     static synchronized void push() {
         if (pushBudget > 0) {
             LogBatch batch = OF_THE_JVM.takeLines();
-            if (!batch.entries().isEmpty()) {
+            if (!batch.entries().isEmpty() || !batch.activity().isEmpty()) {
                 byte[] bytes = batch.bytes();
                 pushBudget -= bytes.length + FRAME_COST;
                 channel.accept(bytes);

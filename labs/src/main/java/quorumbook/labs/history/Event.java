@@ -1,6 +1,7 @@
 package quorumbook.labs.history;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,8 +16,11 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.output.ThreadState;
 
 /** One thing that happened, or that was seen, at one moment of our clock. */
 public sealed interface Event {
@@ -304,8 +308,32 @@ public sealed interface Event {
     /** Something that must hold in a case of a search did not. */
     record Violated(Instant at, Sentence expected, Sentence actual, Optional<Waited> timeout) implements Event {}
 
-    /** A worker printed a line or threw an exception. These events come last in a history, and checks do not get them. */
-    record Output(Instant at, String worker, OutputEntry entry) implements Event {}
+    /** What a worker's JVM says about the program. These events come last in a history, and checks do not get them. */
+    sealed interface Diagnostic extends Event {
+        String worker();
+    }
+
+    /** A worker printed a line or threw an exception. */
+    record Output(Instant at, String worker, OutputEntry entry) implements Diagnostic {}
+
+    /** A worker created a Kafka client. Further ones with the same settings from the same line are left out. */
+    record ClientCreated(Instant at, String worker, ClientSettings client) implements Diagnostic {}
+
+    /** A call between a worker and one of its clients began. */
+    record ClientCalled(Instant at, String worker, ClientCall call) implements Diagnostic {
+        /** The same as {@link #at} for a call that has not ended. */
+        public Instant endedAt() {
+            return at.plus(call.micros(), ChronoUnit.MICROS);
+        }
+
+        /** One event for both calls. */
+        public ClientCalled followedBy(ClientCalled next) {
+            return new ClientCalled(at, worker, call.followedBy(next.call, ChronoUnit.MICROS.between(at, next.at)));
+        }
+    }
+
+    /** Where a thread of a worker was when the trial or case ended. */
+    record ThreadSeen(Instant at, String worker, ThreadState thread) implements Diagnostic {}
 
     /** A line of a kept history that we do not understand, so that nobody takes the history for the whole of it. */
     record Unread(Instant at, String kind, String line) implements Event {}

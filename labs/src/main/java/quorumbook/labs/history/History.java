@@ -64,10 +64,10 @@ public record History(Given given, List<Event> events) {
         return part(0, lastNoted(name).orElse(events.size()));
     }
 
-    /** Without the workers' output at its end. The other events keep their indices. */
+    /** Without the workers' output and other diagnostics at its end. The other events keep their indices. */
     public History withoutOutput() {
         int end = events.size();
-        while (end > 0 && events.get(end - 1) instanceof Event.Output) {
+        while (end > 0 && events.get(end - 1) instanceof Event.Diagnostic) {
             end--;
         }
         return part(0, end);

@@ -79,7 +79,7 @@ public sealed class Trial permits Case {
     private final Random random;
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
-    private final TrialOutput output = new TrialOutput();
+    private final TrialOutput output;
     private final Map<Class<?>, Object> shared;
     private final String suffix;
     private int cases;
@@ -91,6 +91,7 @@ public sealed class Trial permits Case {
         this.random = new Random(bench.given().seed() + number);
         this.shared = new ConcurrentHashMap<>();
         this.suffix = "-" + number;
+        this.output = new TrialOutput(bench.clock());
     }
 
     /** For a case. Every case of every trial draws the same random values, so that the prompt and the grader try the same. */
@@ -101,6 +102,7 @@ public sealed class Trial permits Case {
         this.random = new Random(bench.given().seed());
         this.shared = parent.shared;
         this.suffix = parent.suffix + "-" + serial;
+        this.output = new TrialOutput(bench.clock());
     }
 
     static History run(Lab lab, Bench bench, Exercise.Step<Trial> scenario) throws Exception {

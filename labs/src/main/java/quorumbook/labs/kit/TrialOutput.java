@@ -1,32 +1,60 @@
 package quorumbook.labs.kit;
 
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ProgramLog;
 
 /** Collects the logs of the workers of a trial or case. They stay out of its journal, so that no scenario or check sees them. */
 final class TrialOutput {
+    private final Clock clock;
+
     // Guarded by this.
-    private final List<Event.Output> events = new ArrayList<>();
+    private final Map<String, Instant> killed = new HashMap<>();
+    private final List<Event.Diagnostic> events = new ArrayList<>();
     private final Map<String, List<ProgramLog.Request>> requests = new HashMap<>();
-    private List<Event.Output> ofCase = List.of();
+    private List<Event.Diagnostic> ofCase = List.of();
+
+    TrialOutput(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Its log ends here, since what a program throws while it is being killed is not its mistake. */
+    synchronized void killed(String worker) {
+        killed.putIfAbsent(worker, clock.instant());
+    }
 
     synchronized void add(String worker, ProgramLog log) {
-        log.output().forEach(each -> events.add(new Event.Output(each.at(), worker, each.entry())));
+        // A later worker may have the same name.
+        Instant end = Objects.requireNonNullElseGet(killed.remove(worker), clock::instant);
+        List<Event.ClientCalled> calls = log.activity().calls().stream()
+                .map(each -> new Event.ClientCalled(each.getKey(), worker, each.getValue()))
+                .toList();
+        Stream.<Stream<? extends Event.Diagnostic>>of(
+                        log.output().stream().map(each -> new Event.Output(each.at(), worker, each.entry())),
+                        log.activity().clients().stream()
+                                .map(each -> new Event.ClientCreated(each.getKey(), worker, each.getValue())),
+                        CallLog.until(end, calls).stream(),
+                        log.activity().threads().stream().map(each -> new Event.ThreadSeen(end, worker, each)))
+                .<Event.Diagnostic>flatMap(each -> each)
+                .filter(event -> !event.at().isAfter(end))
+                .forEach(events::add);
         requests.put(worker, log.requests());
     }
 
     /** A trial keeps the output of one case, since the workers of all cases have the same names. */
-    synchronized void replaceCase(List<Event.Output> output) {
+    synchronized void replaceCase(List<Event.Diagnostic> output) {
         ofCase = output;
     }
 
-    synchronized List<Event.Output> events() {
+    synchronized List<Event.Diagnostic> events() {
         return Stream.concat(events.stream(), ofCase.stream())
                 .sorted(Comparator.comparing(Event::at))
                 .toList();

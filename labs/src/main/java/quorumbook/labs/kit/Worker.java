@@ -2,6 +2,7 @@ package quorumbook.labs.kit;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
@@ -18,6 +19,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Programs;
@@ -180,13 +182,7 @@ public final class Worker implements AutoCloseable {
     public String awaitReturn() throws InterruptedException {
         Event.Called called = awaitCall();
         if (trial instanceof Case run && failedOnItsConnection()) {
-            // A lost connection is otherwise inconclusive, since a starved machine can cause it.
-            run.expect(
-                    !proxy.links().areIntact(),
-                    "{0}(…) works",
-                    "it threw {1}, although its connections to connectString() are open",
-                    call.method(),
-                    called.value());
+            proxy.expectAFault(run, called);
         }
         trial.continueIf(called.end() == Event.CallEnd.RETURNED);
         return called.value();
@@ -244,6 +240,11 @@ public final class Worker implements AutoCloseable {
         return proxy.watches();
     }
 
+    /** The effective settings of the Kafka clients that the program has created so far. Equal ones from one line count once. */
+    public List<ClientSettings> kafkaClients() throws InterruptedException {
+        return program.isPresent() ? program.get().kafkaClients() : List.of();
+    }
+
     long requestCount() {
         return proxy.links().requests();
     }
@@ -296,10 +297,7 @@ public final class Worker implements AutoCloseable {
     }
 
     public boolean failedOnItsConnection() {
-        return failure()
-                .map(Program.End::words)
-                .filter(ConnectionErrors::isNamedIn)
-                .isPresent();
+        return failure().filter(end -> ConnectionErrors.isNamedIn(end.words())).isPresent();
     }
 
     /** Waits until the last {@code report(what, …)} has that value. After a timeout the trial ends and its phase fails. */
@@ -346,6 +344,7 @@ public final class Worker implements AutoCloseable {
     /** Kills the JVM with SIGKILL. Its sessions live until their timeout. */
     public void kill() throws InterruptedException {
         closing = true;
+        trial.output().killed(name);
         trial.describe("{0} is killed", name);
         if (traffic.isPresent()) {
             proxy.links().disconnect();

@@ -107,6 +107,16 @@ final class WorkerProxy {
         return new Fault.SessionExpired(name, session, handshake.password());
     }
 
+    /** A call that fails on its connection is otherwise inconclusive, since a starved machine can cause that. */
+    void expectAFault(Case run, Event.Called failed) {
+        run.expect(
+                !links().areIntact(),
+                "{0}(…) works",
+                "it threw {1}, although its connections to connectString() are open",
+                failed.method(),
+                failed.value());
+    }
+
     private ClientLink link() {
         return links().to(NodeId.zk(1));
     }

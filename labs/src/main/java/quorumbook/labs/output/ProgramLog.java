@@ -2,6 +2,7 @@ package quorumbook.labs.output;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,13 +10,23 @@ import java.util.Optional;
  *
  * @param requests all that its ZooKeeper clients have queued, in order; empty if they are not all known
  */
-public record ProgramLog(List<Timed> output, List<Request> requests) {
+public record ProgramLog(List<Timed> output, List<Request> requests, Activity activity) {
     public static final ProgramLog EMPTY = new ProgramLog(List.of(), List.of());
 
     public ProgramLog {
         output = List.copyOf(output);
         requests = List.copyOf(requests);
     }
+
+    public ProgramLog(List<Timed> output, List<Request> requests) {
+        this(output, requests, new Activity(List.of(), List.of(), List.of()));
+    }
+
+    /** Its Kafka clients and its calls, each with the moment at which it began, and where its threads are now. */
+    public record Activity(
+            List<Map.Entry<Instant, ClientSettings>> clients,
+            List<Map.Entry<Instant, ClientCall>> calls,
+            List<ThreadState> threads) {}
 
     public record Timed(Instant at, OutputEntry entry) {}
 

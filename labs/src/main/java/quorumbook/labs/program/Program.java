@@ -1,7 +1,9 @@
 package quorumbook.labs.program;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.text.Texts;
 
@@ -33,6 +35,11 @@ public interface Program extends AutoCloseable {
     /** Its output and exceptions so far. It may wait for the program's JVM; if that does not answer, the end is missing. */
     default ProgramLog log() {
         return ProgramLog.EMPTY;
+    }
+
+    /** The settings of the Kafka clients that it has created so far. */
+    default List<ClientSettings> kafkaClients() throws InterruptedException {
+        return List.of();
     }
 
     /** Kills its JVM by SIGKILL; returns when the process is gone. */

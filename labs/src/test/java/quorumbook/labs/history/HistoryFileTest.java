@@ -58,7 +58,10 @@ class HistoryFileTest {
 
     @Test
     void everyKindOfEventHasAWordAndASample() {
-        Set<Class<?>> kinds = Stream.of(Event.class.getPermittedSubclasses())
+        Set<Class<?>> kinds = Stream.of(Stream.of(Event.class, Event.Diagnostic.class)
+                        .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                        .filter(Class::isRecord)
+                        .toArray(Class<?>[]::new))
                 .filter(kind -> kind != Event.Unread.class)
                 .collect(Collectors.toSet());
 
@@ -78,7 +81,7 @@ class HistoryFileTest {
         HistoryFile.Kept kept = HistoryFile.read(file);
 
         assertThat(kept.history()).isEqualTo(Samples.everyKind());
-        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":41: torn off");
+        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":44: torn off");
     }
 
     @Test

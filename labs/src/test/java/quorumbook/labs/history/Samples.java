@@ -15,9 +15,12 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.Zxid;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.output.ThreadState;
 
 /** One event of every kind. */
 final class Samples {
@@ -41,6 +44,15 @@ final class Samples {
         List<ExceptionTrace> trace = List.of(
                 new ExceptionTrace("IllegalStateException", List.of(new SourceLine("put", "a.jsh", 3, "fail();"))));
         events.add(new Event.Output(NOON, "a", new OutputEntry(OutputEntry.Kind.CALLBACK, "", trace)));
+        Optional<SourceLine> line = Optional.of(trace.get(0).frames().get(0));
+        var retries = new ClientSettings.Setting("retries", "3", ClientSettings.Origin.PROGRAM);
+        var sent = List.of(new ClientCall.Item("orders", 0, 7, "a50"));
+        events.add(new Event.ClientCreated(
+                NOON, "a", new ClientSettings(ClientSettings.Type.PRODUCER, List.of(retries), line)));
+        events.add(new Event.ClientCalled(
+                NOON, "a", new ClientCall("send", "a50", 1, 900, ClientCall.State.OK, "", sent, line)));
+        events.add(new Event.ThreadSeen(
+                NOON, "a", new ThreadState("Object.wait", trace.get(0).frames())));
         events.add(new Event.Notified(NOON, "a", "NodeDeleted", "/a"));
         events.add(new Event.Intervened(NOON, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "b")));
         events.add(new Event.Violated(NOON, Sentence.of("one entry"), Sentence.of("there are {0}", 2), timeout));

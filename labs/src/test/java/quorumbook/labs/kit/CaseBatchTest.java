@@ -2,6 +2,7 @@ package quorumbook.labs.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +27,7 @@ class CaseBatchTest {
                 passes ? Optional.empty() : Optional.of(List.of()),
                 Optional.empty(),
                 Optional.empty(),
-                new TrialOutput());
+                new TrialOutput(Clock.systemUTC()));
     }
 
     private static boolean await(BooleanSupplier condition) {

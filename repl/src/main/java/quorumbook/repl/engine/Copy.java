@@ -21,6 +21,7 @@ import quorumbook.agent.Reported;
 import quorumbook.agent.Text;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
@@ -192,6 +193,11 @@ final class Copy implements Program {
     @Override
     public ProgramLog log() {
         return log.fetch();
+    }
+
+    @Override
+    public List<ClientSettings> kafkaClients() throws InterruptedException {
+        return log.kafkaClients();
     }
 
     @Override

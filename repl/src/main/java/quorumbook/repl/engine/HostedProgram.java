@@ -14,6 +14,7 @@ import quorumbook.agent.InstanceCall;
 import quorumbook.agent.InstanceCall.Step;
 import quorumbook.agent.Reported;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
@@ -143,6 +144,11 @@ final class HostedProgram implements Program {
     @Override
     public ProgramLog log() {
         return log.fetch();
+    }
+
+    @Override
+    public List<ClientSettings> kafkaClients() throws InterruptedException {
+        return log.kafkaClients();
     }
 
     @Override

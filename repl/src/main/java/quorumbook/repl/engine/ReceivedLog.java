@@ -13,6 +13,8 @@ import quorumbook.agent.LogBatch;
 import quorumbook.agent.LogEntry;
 import quorumbook.agent.LogTail;
 import quorumbook.agent.SentRequest;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.repl.engine.jvm.ChildJvm;
@@ -20,6 +22,9 @@ import quorumbook.repl.engine.jvm.ChildJvm;
 /** Our side of one worker's log. */
 final class ReceivedLog {
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A verdict depends on these, so they are worth a longer wait. */
+    private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(20);
 
     /** If batches seem to take longer, their JVM has another clock: that of Docker's virtual machine. */
     private static final Duration MAX_LATENCY = Duration.ofSeconds(2);
@@ -32,6 +37,7 @@ final class ReceivedLog {
     private volatile boolean wanted;
     // Guarded by this.
     private final LogTail tail = new LogTail();
+    private final ReceivedActivity activity = new ReceivedActivity();
     private List<SentRequest> requests = List.of();
     private long leastDelay = Long.MAX_VALUE;
 
@@ -58,6 +64,7 @@ final class ReceivedLog {
     synchronized void add(LogBatch batch) {
         leastDelay = Math.min(leastDelay, System.nanoTime() - batch.nanos());
         tail.add(batch);
+        activity.add(batch.activity());
         if (batch.fetched() && wanted) {
             requests = batch.requests();
             answers.release();
@@ -73,23 +80,42 @@ final class ReceivedLog {
     }
 
     ProgramLog fetch() {
-        if (jvm.isUp() && !jvm.isPaused()) {
-            wanted = true;
-            answers.drainPermits();
-            jvm.requestLog(instance);
-            try {
-                boolean unused = answers.tryAcquire(FETCH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return ProgramLog.EMPTY;
-            }
+        try {
+            boolean unused = update(FETCH_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ProgramLog.EMPTY;
         }
         return located(sources.get());
     }
 
+    /** Without source lines, which the compiler would have to look up for every case of a search. */
+    List<ClientSettings> kafkaClients() throws InterruptedException {
+        if (!update(SETTINGS_TIMEOUT)) {
+            throw new ClusterException("The lab could not read the settings of your clients. Is the machine busy?");
+        }
+        synchronized (this) {
+            return activity.settings();
+        }
+    }
+
+    /** Returns false if a JVM that runs has not answered in time. */
+    private boolean update(Duration timeout) throws InterruptedException {
+        synchronized (this) {
+            activity.forgetThreads();
+        }
+        if (!jvm.isUp() || jvm.isPaused()) {
+            return true;
+        }
+        wanted = true;
+        answers.drainPermits();
+        jvm.requestLog(instance);
+        return answers.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     private synchronized ProgramLog located(SourceMap map) {
         long offset = leastDelay >= 0 && leastDelay < MAX_LATENCY.toNanos() ? 0 : leastDelay;
-        Instant origin = clock.instant().minusNanos(System.nanoTime() - offset);
+        Instant origin = originOfNanoTime().plusNanos(offset);
         List<ProgramLog.Timed> output = new ArrayList<>();
         for (LogEntry entry : tail.entries()) {
             Instant at = origin.plusNanos(entry.nanos());
@@ -112,6 +138,17 @@ final class ReceivedLog {
                                 sent.path(),
                                 sent.overlaps(),
                                 sent.caller().flatMap(map::locate)))
-                        .toList());
+                        .toList(),
+                activity.located(origin, map));
+    }
+
+    /** The moment at which our {@code nanoTime} was 0. The best of some readings, since the thread may be suspended in one. */
+    private Instant originOfNanoTime() {
+        Instant latest = Instant.MIN;
+        for (int reading = 0; reading < 3; reading++) {
+            Instant origin = clock.instant().minusNanos(System.nanoTime());
+            latest = origin.isAfter(latest) ? origin : latest;
+        }
+        return latest;
     }
 }

@@ -11,7 +11,8 @@ import quorumbook.agent.Instance;
 
 /**
  * Inserts calls of {@link Instance#checkStop} into the learner's classes. An interrupt alone does not end a retry loop that catches
- * every exception, and such a loop would take the processor from all later cases. The same pass adds the {@link ExceptionProbes}.
+ * every exception, and such a loop would take the processor from all later cases. The same pass adds the {@link ExceptionProbes}
+ * and the {@link ClientTracing}.
  */
 final class StopChecks extends ClassVisitor {
     private final Type type;
@@ -22,7 +23,8 @@ final class StopChecks extends ClassVisitor {
     }
 
     static byte[] addTo(byte[] command) {
-        return Instrumenting.apply(command, (next, type) -> new StopChecks(new ExceptionProbes(next), type));
+        return Instrumenting.apply(
+                command, (next, type) -> new StopChecks(new ExceptionProbes(new ClientTracing(next)), type));
     }
 
     @Override

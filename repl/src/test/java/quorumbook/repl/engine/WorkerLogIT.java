@@ -1,6 +1,7 @@
 package quorumbook.repl.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,9 +14,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import quorumbook.agent.LogTail;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.ProgramLog;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.output.ThreadState;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
@@ -101,6 +105,73 @@ final class WorkerLogIT {
                 .contains(
                         new SourceLine("parse", "", 0, "return 1 / (text.length() - 1);"),
                         new SourceLine("parse", "mine.jsh", 9, "return again(\"\" + letter);"));
+    }
+
+    private static final String KAFKA_CLIENT = """
+            import org.apache.kafka.clients.producer.*;
+            import org.apache.kafka.common.serialization.*;
+            Map<String, Object> settings(String server) {
+                return Map.of("bootstrap.servers", server, "acks", "1", "max.block.ms", 1,
+                        "ssl.key.password", "secret-1", "my.token", "secret-2",
+                        "sasl.oauthbearer.token.endpoint.url", "https://me:secret-3@localhost");
+            }
+            void publish(String server) {
+                Producer<String, String> sender = new KafkaProducer<>(settings(server), new StringSerializer(), new StringSerializer()) {};
+                sender.send(new ProducerRecord<>("orders", "k", "a50"));
+            }
+            """;
+
+    private Program publishToASilentBroker() throws Exception {
+        open(KAFKA_CLIENT);
+        return run(programs, "publish(\"127.0.0.1:" + silent.getLocalPort() + "\")");
+    }
+
+    @Test
+    void theSettingsOfAKafkaClientAreTheEffectiveOnesWithoutSecrets() throws Exception {
+        List<ClientSettings> clients = publishToASilentBroker().kafkaClients();
+
+        assertThat(clients).hasSize(1);
+        assertThat(clients.get(0).number("delivery.timeout.ms")).contains(120_000L);
+        assertThat(clients.get(0).settings())
+                .filteredOn(setting -> setting.origin() == ClientSettings.Origin.PROGRAM)
+                .extracting(ClientSettings.Setting::name)
+                .containsExactly(
+                        "acks",
+                        "bootstrap.servers",
+                        "enable.idempotence",
+                        "key.serializer",
+                        "max.block.ms",
+                        "value.serializer");
+        assertThat(clients.toString()).doesNotContain("secret");
+    }
+
+    @Test
+    void aSendThatFailsIsKeptWithItsLineAlthoughTheProgramIgnoresThat() throws Exception {
+        ClientCall send =
+                publishToASilentBroker().log().activity().calls().get(1).getValue();
+
+        assertThat(send.details()).isEqualTo("k=a50");
+        assertThat(send.errorType()).isEqualTo("TimeoutException");
+        assertThat(send.source().map(SourceLine::line)).contains(10);
+    }
+
+    @Test
+    void aThreadThatWaitsIsFoundAtItsLine() throws Exception {
+        open("""
+                void start() throws Exception {
+                    var never = new java.util.concurrent.CountDownLatch(1);
+                    Thread waiting = new Thread(() -> {
+                        try { never.await(); } catch (InterruptedException e) { }
+                    });
+                    waiting.start();
+                    while (waiting.getState() != Thread.State.WAITING) Thread.onSpinWait();
+                }
+                """);
+
+        assertThat(run(programs, "start()").log().activity().threads())
+                .extracting(
+                        ThreadState::method, thread -> thread.frames().get(0).line())
+                .containsExactly(tuple("CountDownLatch.await", 4));
     }
 
     @Test

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
-/** An attempt as lanes: every event of its history stands in one of the moments, except the beginning of long output. */
+/** An attempt as lanes: every event of its history stands in one of the moments, except the beginning of long output
+ * and the other diagnostics, which {@code /logs} shows. */
 public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> stretches, List<Trouble> troubles) {
     /** The name of an {@link Event.Noted} that holds a line which the learner typed. */
     public static final String TYPED = "typed by the learner";
@@ -28,7 +29,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
     public static Timeline of(History history, List<Break> breaks) {
         List<Event.Output> output = history.all(Event.Output.class);
         List<Event> events = Stream.concat(
-                        history.events().stream().filter(event -> !(event instanceof Event.Output)),
+                        history.events().stream().filter(event -> !(event instanceof Event.Diagnostic)),
                         output.stream().skip(Math.max(0, output.size() - MAX_OUTPUT)))
                 .sorted(Comparator.comparing(Event::at))
                 .toList();

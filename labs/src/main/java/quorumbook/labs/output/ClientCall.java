@@ -1,0 +1,76 @@
+package quorumbook.labs.output;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A call between the learner's program and a Kafka client, a {@code report}, or a sleep of a second or more. Polls without records
+ * are left out.
+ *
+ * @param operation the method: {@code send}, {@code poll}, {@code commitSync}, {@code consumer.close}, {@code onPartitionsRevoked}
+ * @param details its arguments in short; for a poll, the number of records
+ * @param times how many calls this stands for, which followed each other from one line
+ * @param micros until it returned, or until its callback ran
+ * @param error the exception that it threw or that its callback got; empty unless it failed
+ * @param records those that it sent or received, up to 40
+ */
+public record ClientCall(
+        String operation,
+        String details,
+        int times,
+        long micros,
+        State state,
+        String error,
+        List<Item> records,
+        Optional<SourceLine> source) {
+    private static final int MAX_RECORDS = 40;
+
+    public ClientCall {
+        records = List.copyOf(records);
+    }
+
+    /** The names are stored in histories. */
+    public enum State {
+        /** It had not ended when the worker was killed or the trial ended. */
+        PENDING,
+        OK,
+        FAILED
+    }
+
+    /** A Kafka record. Its offset is -1 if the broker has not told one. */
+    public record Item(String topic, int partition, long offset, String value) {}
+
+    /** Whether both are sends from one line that ended in the same way. */
+    public boolean isSimilarSend(ClientCall other) {
+        return is("send")
+                && other.is("send")
+                && state == other.state
+                && errorType().equals(other.errorType())
+                && source.equals(other.source);
+    }
+
+    /** One entry for both calls, of which the next began so much later. */
+    public ClientCall followedBy(ClientCall next, long microsLater) {
+        return new ClientCall(
+                operation,
+                details,
+                times + next.times,
+                Math.max(micros, microsLater + next.micros),
+                state,
+                error,
+                Stream.concat(records.stream(), next.records.stream())
+                        .limit(MAX_RECORDS)
+                        .toList(),
+                source);
+    }
+
+    /** The simple name of the exception. */
+    public String errorType() {
+        return error.split(":", 2)[0];
+    }
+
+    public boolean is(String... operations) {
+        return List.of(operations).contains(operation);
+    }
+}

@@ -1,0 +1,15 @@
+package quorumbook.labs.output;
+
+import java.util.List;
+
+/**
+ * Where a thread of the learner's program was when its trial or case ended.
+ *
+ * @param method the library's method that it was in, such as {@code Object.wait}; empty if it was in the learner's own code
+ * @param frames those of the learner's code, innermost first
+ */
+public record ThreadState(String method, List<SourceLine> frames) {
+    public ThreadState {
+        frames = List.copyOf(frames);
+    }
+}
