@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static quorumbook.repl.classroom.Fixtures.TREE;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -163,6 +164,28 @@ class LearnerEndpointTest {
         assertThat(teacher.submissions().resolve("Ana/zookeeper/tree.jsh")).hasSize(Limits.SUBMISSION_BYTES);
     }
 
+    /** Like the JDK's client, which every released workbook uses, this reads only after it has sent everything. */
+    @ParameterizedTest
+    @CsvSource({"true, 413", "false, 401"})
+    void aRefusalReachesASenderWhoseBodyExceedsAllBuffers(boolean isMember, int status) throws Exception {
+        Invitation invitation = teacher.invitation();
+        String token = Secrets.create();
+        new ClassroomClient(invitation, token).join("Ana");
+        byte[] body = new byte[2 * 1024 * 1024];
+        try (Socket socket = PinnedTrust.clientContext(invitation.pin())
+                .getSocketFactory()
+                .createSocket(invitation.host(), invitation.port())) {
+            socket.setSoTimeout(30_000);
+            socket.setSendBufferSize(64 * 1024);
+            String headers = "PUT %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n"
+                    .formatted(Endpoints.SUBMISSIONS + TREE, isMember ? token : "unknown", body.length);
+            socket.getOutputStream().write(headers.getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream().write(body);
+
+            assertThat(socket.getInputStream()).asString(StandardCharsets.UTF_8).startsWith("HTTP/1.1 " + status);
+        }
+    }
+
     @Test
     void aChunkedRequestBeyondTheLimitAndInvalidJsonAreRefused() throws Exception {
         String code = teacher.invitation().joinCode();
@@ -271,6 +294,9 @@ class LearnerEndpointTest {
         assertThatThrownBy(() -> ana.handIn(TREE, large))
                 .extracting(refusal -> chinese.text(refusal.getMessage()))
                 .isEqualTo("超过 256 KiB。");
+        assertThatThrownBy(() -> ana.join(large))
+                .extracting(refusal -> chinese.text(refusal.getMessage()))
+                .isEqualTo("超过 64 KiB。");
         assertThat(send("PUT", Endpoints.SUBMISSIONS + TREE, token, HttpRequest.BodyPublishers.ofString(large))
                         .body())
                 .isEqualTo("It is larger than the limit of 256 KiB.");

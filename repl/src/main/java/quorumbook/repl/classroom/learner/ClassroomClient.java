@@ -78,7 +78,12 @@ public final class ClassroomClient {
     }
 
     public void handIn(String exercise, String submission) throws IOException, InterruptedException {
-        call("PUT", Endpoints.SUBMISSIONS + exercise, submission.getBytes(UTF_8));
+        byte[] body = submission.getBytes(UTF_8);
+        // On a slow network, sending it would time out before the refusal, each time that it is tried.
+        if (body.length > Limits.SUBMISSION_BYTES) {
+            throw RefusedException.tooLarge(Limits.SUBMISSION_BYTES);
+        }
+        call("PUT", Endpoints.SUBMISSIONS + exercise, body);
     }
 
     public Feedback feedback() throws IOException, InterruptedException {

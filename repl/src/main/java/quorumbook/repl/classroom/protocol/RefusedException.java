@@ -1,5 +1,7 @@
 package quorumbook.repl.classroom.protocol;
 
+import quorumbook.labs.text.Texts;
+
 /** The teacher's process refuses a request. The message is for the learner, and is the body of the response. */
 public final class RefusedException extends RuntimeException {
     public static final int INVALID = 400;
@@ -20,6 +22,11 @@ public final class RefusedException extends RuntimeException {
     public RefusedException(int status, String reason) {
         super(reason);
         this.status = status;
+    }
+
+    /** @param limit in bytes */
+    public static RefusedException tooLarge(int limit) {
+        return new RefusedException(TOO_LARGE, Texts.of("It is larger than the limit of {0} KiB.", limit / 1024));
     }
 
     public int status() {

@@ -2,6 +2,10 @@ package quorumbook.repl.classroom.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.io.EndPoint;
+import java.time.Duration;
+import java.io.InputStream;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -34,6 +38,11 @@ record LearnerEndpoint(
         Announcements announcements,
         AccessControl access,
         Consumer<Exception> storageFailures) {
+    /** A refused request holds a thread no longer than a workbook waits for its response. */
+    private static final Duration LONGEST_DISCARD = Duration.ofSeconds(15);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
     void install(JavalinConfig config) {
         config.routes.post(Endpoints.JOIN, request -> {
             access.checkJoin(request.ip(), bearer(request));
@@ -104,8 +113,7 @@ record LearnerEndpoint(
             throw new RefusedException(RefusedException.UNAVAILABLE, "The request did not arrive completely.");
         }
         if (body.length > limit) {
-            throw new RefusedException(
-                    RefusedException.TOO_LARGE, Texts.of("It is larger than the limit of {0} KiB.", limit / 1024));
+            throw RefusedException.tooLarge(limit);
         }
         return body;
     }
@@ -119,6 +127,7 @@ record LearnerEndpoint(
     }
 
     private static void refuse(Context request, RefusedException refusal) {
+        discardBody(request);
         // Jetty closes a connection whose request was not read to its end, but does not announce that once a response
         // of known length is written. The client would send its next request there.
         request.status(refusal.status()).header("Connection", "close");
@@ -126,6 +135,28 @@ record LearnerEndpoint(
             respond(request, Refusal.MEDIA_TYPE, Json.encode(new Refusal(refusal.reason())));
         } else {
             respond(request, "text/plain; charset=utf-8", refusal.reason().getBytes(UTF_8));
+        }
+    }
+
+    /** Closing a connection with unread bytes resets it, and a workbook that is still sending never sees the refusal. */
+    private static void discardBody(Context request) {
+        EndPoint connection = ServletContextRequest.getServletContextRequest(request.req())
+                .getConnectionMetaData()
+                .getConnection()
+                .getEndPoint();
+        long idleTimeout = connection.getIdleTimeout();
+        long deadline = System.nanoTime() + LONGEST_DISCARD.toNanos();
+        connection.setIdleTimeout(LONGEST_PAUSE.toMillis());
+        try {
+            InputStream body = request.bodyInputStream();
+            byte[] buffer = new byte[Limits.REQUEST_BYTES];
+            while (System.nanoTime() - deadline < 0 && body.read(buffer) >= 0) {
+                // Only the end matters.
+            }
+        } catch (IOException e) {
+            // The sender has stalled or gone. The refusal is sent all the same.
+        } finally {
+            connection.setIdleTimeout(idleTimeout);
         }
     }
 
