@@ -1,6 +1,7 @@
 #!/bin/sh
-# Gradescope runs this for each submission, and reads results/results.json when it ends or is killed. So there is always one:
-# first one that says that nothing was judged yet, then a new one after each exercise.
+# Gradescope runs this for each submission, and reads results/results.json when it ends. So there is always one:
+# first one that says that nothing was judged yet, then a new one after each exercise. After its own time-out, Gradescope
+# gives 0 and shows no result, which is why this script has a deadline.
 set -u
 
 root=${AUTOGRADER:-/autograder}
