@@ -15,6 +15,7 @@
         @else
             @template.report.notices(page)
             @template.report.matrix(page)
+            @template.report.overrides(page)
             @template.report.mistakes(page)
         @endif
     </main>

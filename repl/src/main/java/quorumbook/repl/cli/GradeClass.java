@@ -26,26 +26,42 @@ import quorumbook.repl.grading.term.Term;
  * Who is in the class that is graded, what they were given, and what the teacher has decided.
  *
  * @param exercises those that the options of this run name; empty if it grades the whole course
- * @param problems extensions that name nobody
+ * @param fileRemarks what was guessed, left out or not applied in the teacher's files
  */
 record GradeClass(
-        People people, List<String> exercises, Term term, HandIns handIns, Overrides overrides, List<String> problems) {
+        People people,
+        List<String> exercises,
+        Term term,
+        HandIns handIns,
+        Overrides overrides,
+        List<String> fileRemarks) {
 
     /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
     static GradeClass read(Path out, People people, List<String> exercises, Term term, Book book, Rubric rubric) {
         List<String> problems = new ArrayList<>();
         Deadlines deadlines = Deadlines.of(term, people, problems::add);
-        // Without a roster, a student with an extension is unknown until they hand in.
+        // Without a roster, no id can tell namesakes apart.
         if (people.matching().isPresent() && !problems.isEmpty()) {
             throw new IllegalArgumentException(problems.get(0));
         }
-        return new GradeClass(
-                people,
-                exercises,
-                term,
-                HandIns.in(out, deadlines),
-                Overrides.in(out, people, Exercises.ids(Exercises.all(book)), rubric),
-                problems);
+        List<String> remarks = new ArrayList<>(problems);
+        people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
+        remarks.addAll(term.remarksWith(deadlines.unused()));
+        Overrides overrides = Overrides.in(out, people, Exercises.ids(Exercises.all(book)), rubric, remarks::add);
+        return new GradeClass(people, exercises, term, HandIns.in(out, deadlines), overrides, remarks);
+    }
+
+    /** If {@code --term} was forgotten, nobody gets a receipt for each exercise of the course that was never assigned. */
+    List<LessonId> toGrade(List<LessonId> wanted, List<Intake> intakes, Path out) throws IOException {
+        if (!handIns.hasLostItsTerm() || !exercises.isEmpty()) {
+            return wanted;
+        }
+        List<String> named = NamedExercises.in(out);
+        return wanted.stream()
+                .filter(id -> named.contains(id.toString())
+                        || intakes.stream()
+                                .anyMatch(each -> each.exercises().get(id.toString()) instanceof Handed.Text))
+                .toList();
     }
 
     /** Stores what later runs need to know of this one. It comes before judging, which may be interrupted. */
@@ -69,9 +85,10 @@ record GradeClass(
     }
 
     List<String> remarks(List<Intake> intakes) {
-        List<String> remarks = new ArrayList<>(problems);
+        List<String> remarks = new ArrayList<>(fileRemarks);
         if (handIns.hasLostItsTerm()) {
-            remarks.add("--term: The last run had it and this one does not, so no due time or late rule applies now.");
+            remarks.add(
+                    "--term: An earlier run had it and this one does not, so no due time or late rule applies now.");
         }
         people.matching().map(Matching::remarks).ifPresent(remarks::addAll);
         List<String> undated = intakes.stream()

@@ -160,12 +160,14 @@ final class GradeCli implements Callable<Integer> {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
         }
         // Opening the store writes to it, so the teacher's files are checked first.
-        List<String> problems = group(plan, Store.learners(out)).problems();
+        List<String> problems = group(plan, Store.learners(out)).fileRemarks();
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         Optional<QueueOption.Target> target = queue.target(screen);
+        screen.show(TermOption.dueTimes(plan.term(), plan.named()));
         if (dryRun) {
             Optional<Matching> matching =
                     plan.input().people(List.of(), plan.roster()).matching();
+            warn(monthsLate(plan), screen);
             warn(problems, screen);
             screen.show(DryRun.page(intakes, matching));
             return intakes.learners().stream().anyMatch(Intake::needsAPerson)
@@ -192,7 +194,13 @@ final class GradeCli implements Callable<Integer> {
                     spec,
                     "--release needs a classroom's folder of submissions, such as classroom/submissions. For a course site, hand out the learners' pages.");
         }
+        termOption.requireLikelyDueTimes(term, input.intakes().learners(), spec);
         return new Plan(book, wanted, names.isEmpty() ? List.of() : Exercises.ids(wanted), term, points, roster, input);
+    }
+
+    private List<String> monthsLate(Plan plan) {
+        return termOption.monthsLate(
+                plan.term().assignments(), plan.input().intakes().learners());
     }
 
     private GradeClass group(Plan plan, Collection<String> earlier) {
@@ -222,7 +230,8 @@ final class GradeCli implements Callable<Integer> {
                 group(plan, before.stream().map(AttemptResult::learner).toList());
         store.keep(Learners.FILE, plan.input().learners().json());
         group.record(intakes, out, store);
-        List<String> remarks = new ArrayList<>(group.remarks(intakes));
+        List<String> remarks = new ArrayList<>(monthsLate(plan));
+        remarks.addAll(group.remarks(intakes));
         remarks.addAll(plan.input().intakes().allRemarks());
         remarks.addAll(store.remarks());
         warn(remarks, screen);
@@ -231,7 +240,8 @@ final class GradeCli implements Callable<Integer> {
         Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
         long runSeed = RunSeed.in(out, store, seed);
         List<Paper> replaced = group.replaced(intakes, runSeed, book);
-        Roll roll = Roll.of(intakes, plan.wanted(), runSeed, book, results).and(replaced);
+        Roll roll = Roll.of(intakes, group.toGrade(plan.wanted(), intakes, out), runSeed, book, results)
+                .and(replaced);
         warn(roll.shared(before), screen);
         remarks.addAll(roll.everShared(before));
         Remarks kept = Remarks.keep(out, store, remarks, before, intakes);

@@ -18,7 +18,6 @@ import quorumbook.repl.grading.rubric.Total;
 import quorumbook.repl.grading.run.SamePrograms;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
-import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -67,7 +66,9 @@ record GradeNotes(ClassGrades grades) {
                 .filter(each -> each.is(Adjustment.Flag.CHANGED))
                 .map(each -> Message.of(
                         "The submission of {0} for {1} has changed since its line in {2}. The line still counts; edit its points or comment to confirm it, or delete it.",
-                        each.result().learner(), each.result().exercise(), Overrides.FILE))
+                        each.result().learner(),
+                        each.result().exercise(),
+                        each.adjustment().source()))
                 .toList();
     }
 

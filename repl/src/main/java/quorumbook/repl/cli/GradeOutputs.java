@@ -36,6 +36,7 @@ import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Overrides;
+import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.i18n.Translator;
 
 /** What is written beside the receipts once a run is over: the table of verdicts, the pages, the formats asked for. */
@@ -54,7 +55,9 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
             List<String> findings,
             boolean wantsAPerson) {}
 
-    Written write(List<AttemptResult> results, List<String> remarks) throws IOException {
+    Written write(List<AttemptResult> stored, List<String> remarks) throws IOException {
+        List<String> notes = new ArrayList<>();
+        List<AttemptResult> results = group.term().equals(Term.NONE) ? stored : namedOnly(stored, notes);
         ClassGrades grades = ClassGrades.of(results, group.people(), group.scoring(rubric, store));
         GradebookFormat.Exercises exercises = exercises(results);
         List<String> changed = new GradeNotes(grades).changedSinceOverride();
@@ -62,15 +65,14 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         findings.addAll(new GradeNotes(grades).samePrograms(book, store));
         group.overrides().exercises().stream()
                 .filter(id -> !exercises.assigned().contains(id))
-                .forEach(id -> findings.add(
-                        Message.of("The lines on {0} in {1} count once that exercise is graded.", id, Overrides.FILE)));
+                .forEach(
+                        id -> findings.add(Message.of("The overrides of {0} count once that exercise is graded.", id)));
         ClassInfo info = new ClassInfo(
                 exercises.assigned(),
                 Set.copyOf(exercises.assigned()),
                 grades.names(),
                 Stream.concat(findings.stream(), remarks.stream()).toList(),
                 exercises.assignments());
-        List<String> notes = new ArrayList<>();
         List<Path> files = files(grades, exercises, info, notes);
         long open = grades.open();
         if (open > 0) {
@@ -79,6 +81,24 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         }
         return new Written(
                 grades, exercises, files, notes, findings, group.hasUnmatched() || open > 0 || !changed.isEmpty());
+    }
+
+    /** With a term, what a run without it has graded besides the assignments changes no total. */
+    private List<AttemptResult> namedOnly(List<AttemptResult> stored, List<String> notes) throws IOException {
+        List<String> named = NamedExercises.in(out);
+        List<String> others = stored.stream()
+                .filter(each ->
+                        !named.contains(each.exercise()) && !each.submitted().isEmpty())
+                .map(AttemptResult::exercise)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!others.isEmpty()) {
+            notes.add(Message.of(
+                    "A run without --term has also graded {0}. To include that work, name it with --assignment or --exercise.",
+                    GradeNotes.some(others)));
+        }
+        return stored.stream().filter(each -> named.contains(each.exercise())).toList();
     }
 
     private List<Path> files(

@@ -3,14 +3,19 @@ package quorumbook.repl.cli;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 
 /** {@code --term} of {@code grade}, and the options that refer to its assignments. */
 final class TermOption {
@@ -32,6 +37,11 @@ final class TermOption {
             description = "Let the classroom's learners see their grades of --assignment with /feedback.")
     private boolean release;
 
+    @Option(
+            names = "--confirm-due-times",
+            description = "Let --release go on although most work arrived months after it was due.")
+    private boolean dueTimesConfirmed;
+
     Term read(Book book) {
         if (file.isEmpty() && !names.isEmpty()) {
             throw new IllegalArgumentException("--assignment needs --term FILE, which lists the assignments.");
@@ -52,6 +62,47 @@ final class TermOption {
 
     List<Assignment> toRelease(Term term) {
         return release ? named(term) : List.of();
+    }
+
+    /** A remark for each assignment whose due time is probably that of an earlier term. */
+    List<String> monthsLate(List<Assignment> assignments, List<Intake> intakes) {
+        return assignments.stream()
+                .filter(each -> !dueTimesConfirmed && each.isMonthsLate(intakes))
+                .map(each -> Message.of(
+                        "--term: Most work for {0} arrived months after it was due, at {1}. Check the year and month in {2}.",
+                        each.name(), Assignment.format(each.due()), file.orElseThrow()))
+                .toList();
+    }
+
+    /** Stops {@code --release} before it publishes grades that rest on such a due time. */
+    void requireLikelyDueTimes(Term term, List<Intake> intakes, CommandSpec spec) {
+        List<String> doubts = monthsLate(toRelease(term), intakes);
+        if (!doubts.isEmpty()) {
+            throw Usage.wrong(
+                    spec, doubts.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
+        }
+    }
+
+    /** Each due time as it was understood, with the extensions of the assignments that have these exercises. */
+    static Page dueTimes(Term term, List<String> graded) {
+        List<List<Span>> rows = new ArrayList<>();
+        for (Assignment each : term.assignments()) {
+            String loss = each.late().percent() + (each.late().perDay() ? "% per day" : "%");
+            rows.add(List.of(Span.plain(each.name()), Span.plain(Assignment.format(each.due())), Span.plain(loss)));
+            if (!Collections.disjoint(each.exercises(), graded)) {
+                each.extensions()
+                        .forEach(extension -> rows.add(List.of(
+                                Span.faint("for " + extension.student()),
+                                Span.faint(Assignment.format(extension.due())),
+                                Span.faint(loss))));
+            }
+        }
+        return rows.isEmpty()
+                ? Page.empty()
+                : Page.writing()
+                        .table(List.of("assignment", "due", "late work loses"), rows)
+                        .gap()
+                        .done();
     }
 
     private List<Assignment> named(Term term) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static quorumbook.repl.classroom.Fixtures.TREE;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Endpoints;
@@ -177,8 +177,9 @@ class LearnerEndpointTest {
                 .createSocket(invitation.host(), invitation.port())) {
             socket.setSoTimeout(30_000);
             socket.setSendBufferSize(64 * 1024);
-            String headers = "PUT %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n"
-                    .formatted(Endpoints.SUBMISSIONS + TREE, isMember ? token : "unknown", body.length);
+            String headers =
+                    "PUT %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n"
+                            .formatted(Endpoints.SUBMISSIONS + TREE, isMember ? token : "unknown", body.length);
             socket.getOutputStream().write(headers.getBytes(StandardCharsets.UTF_8));
             socket.getOutputStream().write(body);
 

@@ -238,6 +238,8 @@ class TermGradingTest {
                         "ana,tree,1,\n21001,tree,2,",
                         "Keep one of the two",
                         "ana,tree,1,\"good\nben,tree,2,copied",
+                        "missing quotation mark",
+                        "ana,tree,1,\"good\nben,tree,2,a 5\"",
                         "missing quotation mark")
                 .entrySet()) {
             override(each.getKey());

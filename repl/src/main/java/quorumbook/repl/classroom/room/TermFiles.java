@@ -21,7 +21,7 @@ public final class TermFiles {
     private List<?> appliedTo = List.of();
     private @Nullable Applied applied;
 
-    /** @param problems mistakes in the files, for the teacher */
+    /** @param problems mistakes in the files and remarks on them, for the teacher */
     public record Applied(People people, Deadlines deadlines, List<String> problems) {}
 
     /** @throws IllegalArgumentException for a mistake in either file */
@@ -47,7 +47,10 @@ public final class TermFiles {
         List<?> inputs = List.of(students, assignments, learners, List.copyOf(problems));
         if (applied == null || !inputs.equals(appliedTo)) {
             People people = People.of(learners, learners.rows().keySet(), students);
-            applied = new Applied(people, Deadlines.of(assignments, people, problems::add), problems);
+            Deadlines deadlines = Deadlines.of(assignments, people, problems::add);
+            students.map(Roster::remarks).ifPresent(problems::addAll);
+            problems.addAll(assignments.remarksWith(deadlines.unused()));
+            applied = new Applied(people, deadlines, problems);
             appliedTo = inputs;
         }
         return applied;

@@ -2,16 +2,16 @@ package quorumbook.repl.classroom.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
-import org.eclipse.jetty.io.EndPoint;
-import java.time.Duration;
-import java.io.InputStream;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.InvalidPathException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.io.EndPoint;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Endpoints;
 import quorumbook.repl.classroom.protocol.HelpRequest;

@@ -7,7 +7,6 @@ import java.util.List;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.ResultJson;
-import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.CheckPoints;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Scored;
@@ -41,7 +40,7 @@ final class NativeJson implements Format {
     private static String text(Scored each) {
         ObjectNode tree = (ObjectNode) clean(JsonText.MAPPER.readTree(ResultJson.write(each.result())));
         tree.set("points", points(each.points()));
-        if (!each.adjustment().equals(Adjustment.NONE)) {
+        if (!each.adjustment().text().isEmpty()) {
             ObjectNode adjustment =
                     JsonText.object().put("comment", each.adjustment().comment());
             each.adjustment().labels().forEach(adjustment.putArray("flags")::add);

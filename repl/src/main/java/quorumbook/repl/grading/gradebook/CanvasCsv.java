@@ -1,11 +1,13 @@
 package quorumbook.repl.grading.gradebook;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
@@ -19,6 +21,36 @@ import quorumbook.repl.grading.rubric.Total;
 final class CanvasCsv implements GradebookFormat {
     private static final List<String> STUDENT = List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section");
     private static final String POINTS = "Points Possible";
+
+    /**
+     * A column of the file. Canvas uses our "Points Possible" only for an assignment that the import creates.
+     *
+     * @param existing the heading of that assignment in Canvas's export, which has its id
+     */
+    private record Target(Total total, BigDecimal ours, Optional<String> existing, BigDecimal maximum) {
+        static Target of(Total total, ClassGrades grades) {
+            BigDecimal ours = grades.max(total.exercises());
+            List<String> found = Stream.of(total.name(), total.name().replaceFirst(".*/", ""))
+                    .flatMap(title -> grades.roster().map(each -> each.canvasAssignments(title)).stream())
+                    .filter(headings -> !headings.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+            // An assignment of 0 points gives extra credit, and has no scale.
+            Optional<BigDecimal> theirs = grades.roster()
+                    .filter(any -> found.size() == 1)
+                    .map(each -> each.pointsPossible().get(found.get(0)))
+                    .filter(points -> points.signum() > 0);
+            return new Target(total, ours, theirs.map(any -> found.get(0)), theirs.orElse(ours));
+        }
+
+        String heading() {
+            return existing.orElse(total.name());
+        }
+
+        Optional<BigDecimal> points(Entry entry) {
+            return entry.pointsForASite(total.exercises()).map(points -> SiteCsv.scaled(points, ours, maximum));
+        }
+    }
 
     @Override
     public String name() {
@@ -41,13 +73,13 @@ final class CanvasCsv implements GradebookFormat {
     @Override
     public Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
         List<String> current = exercises.current();
-        List<Total> columns = exercises.siteColumns();
+        List<Target> columns = exercises.siteColumns().stream()
+                .map(each -> Target.of(each, grades))
+                .toList();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(SiteCsv.header(STUDENT, columns));
+        rows.add(SiteCsv.row(STUDENT, columns, Target::heading));
         rows.add(SiteCsv.row(
-                List.of(POINTS, "", "", "", ""),
-                columns,
-                some -> grades.max(some).toPlainString()));
+                List.of(POINTS, "", "", "", ""), columns, each -> each.maximum().toPlainString()));
         List<Entry> written = new ArrayList<>();
         List<Entry> leftOut = new ArrayList<>();
         for (Entry entry : grades.entries()) {
@@ -66,10 +98,29 @@ final class CanvasCsv implements GradebookFormat {
             rows.add(SiteCsv.row(
                     List.of(name, entry.canvasId(), number, login, section),
                     columns,
-                    some -> SiteCsv.number(entry.pointsForASite(some))));
+                    each -> SiteCsv.number(each.points(entry))));
         }
-        return new Written(
-                SiteCsv.write(folder.resolve("gradebook.csv"), rows), SiteCsv.notes(written, leftOut, current));
+        List<String> notes = new ArrayList<>(SiteCsv.notes(written, leftOut, current));
+        notes.addAll(maximums(columns));
+        return new Written(SiteCsv.write(folder.resolve("gradebook.csv"), rows), notes);
+    }
+
+    private static List<String> maximums(List<Target> columns) {
+        List<String> notes = new ArrayList<>();
+        columns.stream()
+                .filter(each -> each.ours().compareTo(each.maximum()) != 0)
+                .forEach(each -> notes.add("%s is scaled from %s to the %s points of '%s' in Canvas."
+                        .formatted(each.total().name(), each.ours(), each.maximum(), each.heading())));
+        List<String> unknown = columns.stream()
+                .filter(each -> each.existing().isEmpty())
+                .map(each -> each.heading() + " " + each.ours())
+                .toList();
+        if (!unknown.isEmpty()) {
+            notes.add(
+                    "An assignment that exists in Canvas keeps its maximum. Give it ours (%s), or name it the same in --term and give Canvas's export as --roster to have the points scaled."
+                            .formatted(String.join(", ", unknown)));
+        }
+        return notes;
     }
 
     private static String login(Student student) {

@@ -69,12 +69,12 @@ final class MoodleCsv implements GradebookFormat {
                 .toList();
         List<Total> columns = exercises.siteColumns();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(SiteCsv.header(List.of(id.heading(), "Full name"), columns));
+        rows.add(SiteCsv.row(List.of(id.heading(), "Full name"), columns, Total::name));
         for (Entry entry : students) {
             rows.add(SiteCsv.row(
                     List.of(entry.student().orElseThrow().cell(id.column()), SiteCsv.name(entry)),
                     columns,
-                    some -> SiteCsv.number(entry.pointsForASite(some))));
+                    each -> SiteCsv.number(entry.pointsForASite(each.exercises()))));
         }
         List<String> notes = new ArrayList<>(SiteCsv.notes(
                 students, grades.entries().stream().filter(grades::isUnmatched).toList(), current));

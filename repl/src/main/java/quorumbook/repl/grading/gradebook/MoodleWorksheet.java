@@ -2,13 +2,13 @@ package quorumbook.repl.grading.gradebook;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.gradebook.GradebookFormat.Written;
+import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Student;
@@ -50,8 +50,9 @@ final class MoodleWorksheet {
                 .toList());
         for (Entry entry : students) {
             Student student = entry.student().orElseThrow();
-            String grade = SiteCsv.number(entry.pointsForASite(exercises).map(points -> scaled(points, ours, theirs)));
-            rows.add(List.of(student.cell(Column.ID), SiteCsv.name(entry), grade, student.cell(Column.GRADE_MODIFIED)));
+            String grade =
+                    SiteCsv.number(entry.pointsForASite(exercises).map(points -> SiteCsv.scaled(points, ours, theirs)));
+            rows.add(List.of(student.cell(Column.ID), SiteCsv.name(entry), grade, modified(student)));
         }
         List<String> notes = new ArrayList<>();
         String scaled = ours.compareTo(theirs) == 0
@@ -60,10 +61,40 @@ final class MoodleWorksheet {
         notes.add("The grade is the points of " + String.join(" + ", exercises) + scaled + ".");
         notes.addAll(SiteCsv.notes(
                 students, grades.entries().stream().filter(grades::isUnmatched).toList(), exercises));
+        notes.addAll(skipped(students, exercises));
         return new Written(SiteCsv.write(folder.resolve("worksheet.csv"), rows), notes);
     }
 
-    private static BigDecimal scaled(BigDecimal points, BigDecimal from, BigDecimal to) {
-        return from.signum() == 0 ? points : points.multiply(to).divide(from, 2, RoundingMode.HALF_UP);
+    /** Moodle writes this time in the teacher's language, but reads it with PHP's {@code strtotime}, which knows only English. */
+    private static String modified(Student student) {
+        Arrival time = student.time(Column.GRADE_MODIFIED);
+        return time.equals(Arrival.UNKNOWN)
+                ? student.cell(Column.GRADE_MODIFIED)
+                : time.time().replace('T', ' ');
+    }
+
+    /** The cases in which the upload skips a student without an error. */
+    private static List<String> skipped(List<Entry> students, List<String> exercises) {
+        List<String> notes = new ArrayList<>();
+        notes.add(
+                "Upload the worksheet first, and moodle-feedback.zip after it. The zip marks each student as changed, and Moodle then skips their grade.");
+        SiteCsv.note(
+                notes,
+                "Some versions of Moodle skip a grade of 0. Check these students after the upload: ",
+                students.stream()
+                        .filter(entry -> entry.pointsForASite(exercises)
+                                .filter(points -> points.signum() == 0)
+                                .isPresent())
+                        .toList());
+        SiteCsv.note(
+                notes,
+                "The time of the last grade is not understood. Let the upload update records that were modified more recently, or it may skip: ",
+                students.stream()
+                        .filter(entry -> entry.student()
+                                .filter(each -> each.time(Column.GRADE_MODIFIED).equals(Arrival.UNKNOWN)
+                                        && !each.cell(Column.GRADE_MODIFIED).matches("-?"))
+                                .isPresent())
+                        .toList());
+        return notes;
     }
 }

@@ -4,6 +4,7 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.format.CleanText;
-import quorumbook.repl.grading.rubric.Total;
 
 /** What the import files of the sites share: UTF-8, commas, a decimal point, and an empty cell where there are no final points. */
 final class SiteCsv {
@@ -31,15 +31,13 @@ final class SiteCsv {
         return AtomicFiles.write(file, text.toString());
     }
 
-    /** These cells, and one for the exercises of each column. */
-    static List<String> row(List<String> first, List<Total> columns, Function<List<String>, String> cell) {
-        return Stream.concat(
-                        first.stream(), columns.stream().map(Total::exercises).map(cell))
-                .toList();
+    /** These cells, and one for each column. */
+    static <C> List<String> row(List<String> first, List<C> columns, Function<C, String> cell) {
+        return Stream.concat(first.stream(), columns.stream().map(cell)).toList();
     }
 
-    static List<String> header(List<String> first, List<Total> columns) {
-        return Stream.concat(first.stream(), columns.stream().map(Total::name)).toList();
+    static BigDecimal scaled(BigDecimal points, BigDecimal from, BigDecimal to) {
+        return from.signum() == 0 ? points : points.multiply(to).divide(from, 2, RoundingMode.HALF_UP);
     }
 
     static String number(Optional<BigDecimal> points) {
@@ -72,7 +70,7 @@ final class SiteCsv {
         return notes;
     }
 
-    private static void note(List<String> notes, String beginning, List<Entry> entries) {
+    static void note(List<String> notes, String beginning, List<Entry> entries) {
         if (!entries.isEmpty()) {
             String names = entries.stream().limit(MOST_NAMES).map(Entry::name).collect(Collectors.joining("; "));
             notes.add(beginning

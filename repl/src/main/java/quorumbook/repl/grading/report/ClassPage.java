@@ -39,6 +39,14 @@ public record ClassPage(Gradebook book, Optional<KnownMistakes> known) {
         return List.copyOf(cases.values());
     }
 
+    /** The results for which a line of an overrides file counts. */
+    public List<Scored> overridden() {
+        return book.learners().stream()
+                .flatMap(learner -> book.exercises().stream().flatMap(each -> book.scored(learner, each).stream()))
+                .filter(each -> !each.adjustment().source().isEmpty())
+                .toList();
+    }
+
     public String about() {
         List<Instant> times =
                 book.results().map(AttemptResult::gradedAt).sorted().toList();

@@ -2,6 +2,7 @@ package quorumbook.repl.grading.roster;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The columns of a roster that are understood, each with the headings that sites and people give it. */
@@ -35,6 +36,8 @@ public enum Column {
     SUBMISSION_MODIFIED("lastmodifiedsubmission", "zuletztgeandertabgabe"),
     GRADE_MODIFIED("lastmodifiedgrade", "zuletztgeandertbewertung");
 
+    private static final Pattern PARTS = Pattern.compile("[/／]");
+
     @SuppressWarnings("ImmutableEnumChecker") // made with Set.of
     private final Set<String> headings;
 
@@ -44,7 +47,7 @@ public enum Column {
 
     /** Letter case, accents, spaces and punctuation do not matter. Of a heading such as 学号/工号, one part is enough. */
     static Optional<Column> headed(String heading) {
-        return Stream.concat(Stream.of(heading), Stream.of(heading.split("[/／]", -1)))
+        return Stream.concat(Stream.of(heading), PARTS.splitAsStream(heading))
                 .map(Spelling::letters)
                 .flatMap(letters -> Stream.of(values()).filter(column -> column.headings.contains(letters)))
                 .findFirst();

@@ -1,10 +1,9 @@
 package quorumbook.repl.grading.roster;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Revision;
@@ -13,21 +12,37 @@ import quorumbook.repl.grading.intake.Revision;
  * The students of a course, in the order of the file.
  *
  * @param headings as the file spells them
+ * @param pointsPossible the maximums in a Canvas export, by the heading of each assignment
+ * @param remarks what was guessed or left out when the file was read
  */
-public record Roster(List<Student> students, Map<Column, String> headings) {
+public record Roster(
+        List<Student> students,
+        Map<Column, String> headings,
+        Map<String, BigDecimal> pointsPossible,
+        List<String> remarks) {
     public Roster {
         students = List.copyOf(students);
         headings = Map.copyOf(headings);
+        pointsPossible = Map.copyOf(pointsPossible);
+        remarks = List.copyOf(remarks);
     }
 
     /** @throws IllegalArgumentException if the file is no roster; the message names it and says what to do */
     public static Roster read(Path file) {
-        return RosterFile.read(file);
+        return new RosterFile(file).read();
     }
 
     /** Whether it has the three columns that Moodle's "Upload grading worksheet" requires. */
     public boolean isMoodleWorksheet() {
         return headings.keySet().containsAll(List.of(Column.ID, Column.GRADE, Column.GRADE_MODIFIED));
+    }
+
+    /** The headings in {@link #pointsPossible} with that title, whatever its case and punctuation. Canvas appends its id to a title. */
+    public List<String> canvasAssignments(String title) {
+        return pointsPossible.keySet().stream()
+                .filter(heading -> Spelling.letters(heading.replaceFirst("\\(\\d+\\)$", ""))
+                        .equals(Spelling.letters(title)))
+                .toList();
     }
 
     /** The same submission, with the times that Moodle's grading worksheet gives for its uploads. */
@@ -45,10 +60,7 @@ public record Roster(List<Student> students, Map<Column, String> headings) {
     private Arrival arrival(String participant) {
         return students.stream()
                 .filter(student -> student.participant().equals(participant))
-                .map(student -> student.cell(Column.SUBMISSION_MODIFIED).replaceAll("\\p{Zs}+", " "))
-                .flatMap(text -> Stream.of(
-                        Arrival.parse(text, "EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US),
-                        Arrival.parse(text, "EEEE, d. MMMM uuuu, H:mm", Locale.GERMAN)))
+                .map(student -> student.time(Column.SUBMISSION_MODIFIED))
                 .filter(arrival -> !arrival.equals(Arrival.UNKNOWN))
                 .findFirst()
                 .orElse(Arrival.UNKNOWN);

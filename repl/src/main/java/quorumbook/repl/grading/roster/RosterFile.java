@@ -1,88 +1,161 @@
 package quorumbook.repl.grading.roster;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import quorumbook.repl.file.SavedText;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.table.Row;
+import quorumbook.repl.grading.table.Table;
 
 /** Reads a roster: the export of Canvas, Moodle, Blackboard or Gradescope, or a list that a person made. */
 final class RosterFile {
     private static final int LARGEST = 16 * 1024 * 1024;
 
-    /** The first bytes of .xlsx and .ods, and of .xls. Blackboard's ".xls" is text, and is read. */
-    private static final Set<String> SPREADSHEETS = Set.of("504b0304", "d0cf11e0");
-
     private static final Pattern PARTICIPANT = Pattern.compile("\\D+(\\d+)");
     private static final Pattern NUMBER = Pattern.compile("\\S*\\d\\S*");
+    private static final Pattern POINTS = Pattern.compile("(\\d+(?:[., ]\\d{3})*)(?:[.,](\\d\\d?))?");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]");
 
     /** Gradescope's roster lists the staff too. */
     private static final Set<String> STAFF = Set.of("instructor", "ta", "reader", "teacher");
 
-    private RosterFile() {}
+    private final Path file;
+    private final List<String> remarks = new ArrayList<>();
 
-    static Roster read(Path file) {
-        Table table = table(file);
+    RosterFile(Path file) {
+        this.file = file;
+    }
+
+    Roster read() {
+        Table<Column> table = table();
         Map<Column, String> headings = new EnumMap<>(Column.class);
         table.columns()
                 .forEach((column, index) -> headings.put(column, table.header().get(index)));
+        if (!headings.isEmpty()) {
+            RosterLayout.check(table, remarks::add);
+        }
+        List<Student> students = students(table);
+        if (students.isEmpty()) {
+            throw refused(Stream.concat(
+                            Stream.of(
+                                    "it lists no student. Give a gradebook export, or a list with one name per line."),
+                            remarks.stream())
+                    .collect(Collectors.joining(" ")));
+        }
+        return new Roster(students, headings, pointsPossible(table), remarks);
+    }
+
+    private List<Student> students(Table<Column> table) {
         List<Student> students = new ArrayList<>();
         Set<Map<Column, String>> seen = new HashSet<>();
-        for (Table.Row row : table.rows()) {
-            if (row.cells().stream().anyMatch(cell -> cell.contains("\n")) && hasOpenQuote(table, row)) {
-                throw refused(
-                        file + ":" + row.line(),
-                        "a name or id spans several lines. Look for a missing quotation mark.");
+        Map<String, List<Row>> leftOut = new LinkedHashMap<>();
+        boolean hasUnknownHeadings = table.header().isEmpty() && beginsWithHeadings(table.rows());
+        for (Row row : table.rows()) {
+            if (!table.separator().isEmpty() && spansLines(table, row)) {
+                throw table.refused(row, "a name or id spans several lines. Look for a missing quotation mark.");
             }
-            Student student = headings.isEmpty() ? listed(row) : student(row, table);
-            // Two rows with the same name and nothing else may be two students; two with the same id are one.
-            if (isStudent(student) && (!hasId(student) || seen.add(student.cells()))) {
-                students.add(student);
+            Student student = table.header().isEmpty() ? listed(row) : student(row, table);
+            if (isPointsRow(student) || (isCanvas(table) && student.label().isEmpty())) {
+                continue;
             }
+            Optional<String> reason = hasUnknownHeadings
+                            && row.equals(table.rows().get(0))
+                    ? Optional.of("these headings are not understood, so the columns are told apart by their content")
+                    : whyLeftOut(student, seen);
+            reason.ifPresentOrElse(
+                    why -> leftOut.computeIfAbsent(why, any -> new ArrayList<>())
+                            .add(row),
+                    () -> students.add(student));
         }
-        if (students.isEmpty()) {
-            throw refused(
-                    file.toString(), "it lists no student. Give a gradebook export, or a list with one name per line.");
-        }
-        return new Roster(students, headings);
+        leftOut.forEach((why, rows) -> table.remark(rows, why).ifPresent(remarks::add));
+        return students;
     }
 
-    /** A quotation mark that is never closed would take the following students into one cell. */
-    private static boolean hasOpenQuote(Table table, Table.Row row) {
-        return table.columns().isEmpty()
-                || table.columns().values().stream()
-                        .anyMatch(index -> row.cell(index).contains("\n"));
+    private static Optional<String> whyLeftOut(Student student, Set<Map<Column, String>> seen) {
+        if (student.label().isEmpty()) {
+            return Optional.of("a row without a name or id is left out");
+        }
+        if (STAFF.contains(Spelling.letters(student.cell(Column.ROLE)))) {
+            return Optional.of("staff is left out");
+        }
+        // Two rows with the same name and nothing else may be two students; two with the same id are one.
+        return hasId(student) && !seen.add(student.cells())
+                ? Optional.of("a student who is listed again counts once")
+                : Optional.empty();
     }
 
-    private static Table table(Path file) {
+    /** A first row that is as full as the others, and the only one without a number, has headings. */
+    private static boolean beginsWithHeadings(List<Row> rows) {
+        if (rows.size() <= 2) {
+            return false;
+        }
+        List<String> first = rows.get(0).cells();
+        return first.size() > 1
+                && first.stream().noneMatch(cell -> cell.isEmpty() || cell.contains("@"))
+                && !hasDigit(first)
+                && rows.stream()
+                        .skip(1)
+                        .allMatch(row -> hasDigit(row.cells()) && row.cells().size() <= first.size());
+    }
+
+    private static boolean hasDigit(List<String> cells) {
+        return cells.stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
+    }
+
+    private static boolean spansLines(Table<Column> table, Row row) {
+        Collection<String> read =
+                table.header().isEmpty() ? row.cells() : table.cells(row).values();
+        return read.stream().anyMatch(cell -> cell.lines().count() > 1);
+    }
+
+    private static Map<String, BigDecimal> pointsPossible(Table<Column> table) {
+        Map<String, BigDecimal> points = new HashMap<>();
+        table.rows().stream().filter(row -> isPointsRow(student(row, table))).forEach(row -> {
+            for (int i = 0; i < table.header().size(); i++) {
+                // Canvas writes two decimals, with the separators of the teacher's language.
+                Matcher number = POINTS.matcher(row.cell(i));
+                if (number.matches()) {
+                    points.put(
+                            table.header().get(i),
+                            new BigDecimal(number.group(1).replaceAll("\\D", "") + "."
+                                    + Objects.requireNonNullElse(number.group(2), "0")));
+                }
+            }
+        });
+        return points;
+    }
+
+    private Table<Column> table() {
         if (!Files.isRegularFile(file)) {
-            throw refused(file.toString(), "there is no such file.");
+            throw refused("there is no such file.");
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            if (SPREADSHEETS.contains(HexFormat.of().formatHex(in.readNBytes(4)))) {
-                return Table.best(XlsxRows.read(file, LARGEST));
-            }
-            return Table.of(SavedText.read(file, LARGEST).replaceFirst("^\uFEFF", ""));
+        try {
+            return Table.read(file, LARGEST, new RosterLayout(), remarks::add);
         } catch (IOException e) {
-            throw refused(file.toString(), e.getMessage() + ".");
+            throw refused(e.getMessage() + ".");
         }
     }
 
-    private static IllegalArgumentException refused(String where, String why) {
-        return new IllegalArgumentException("Cannot use the roster " + where + ": " + why);
+    private IllegalArgumentException refused(String why) {
+        return new IllegalArgumentException("Cannot use the roster " + file + ": " + why);
     }
 
-    private static Student student(Table.Row row, Table table) {
+    private static Student student(Row row, Table<Column> table) {
         Map<Column, String> cells = new EnumMap<>(Column.class);
         table.columns().forEach((column, index) -> cells.put(column, clean(row.cell(index))));
         String id = cells.getOrDefault(Column.ID, "");
@@ -97,7 +170,7 @@ final class RosterFile {
     }
 
     /** Every Canvas export has this column; a list of one's own may have "Student", "ID" and "Section" too. */
-    private static boolean isCanvas(Table table) {
+    private static boolean isCanvas(Table<Column> table) {
         return table.header().stream().map(Spelling::letters).anyMatch("sisloginid"::equals);
     }
 
@@ -114,7 +187,7 @@ final class RosterFile {
     }
 
     /** Without a header, a cell is an email address, an id if it is one word with a digit, or else a part of the name. */
-    private static Student listed(Table.Row row) {
+    private static Student listed(Row row) {
         Map<Column, String> cells = new EnumMap<>(Column.class);
         List<String> name = new ArrayList<>();
         for (String cell : row.cells().stream().map(RosterFile::clean).toList()) {
@@ -135,13 +208,9 @@ final class RosterFile {
         return CONTROL.matcher(cell).replaceAll(" ").strip().replaceFirst("^(\\d+)[.,]0$", "$1");
     }
 
-    /** Canvas has rows for the points possible and the posting policy below its header. */
-    private static boolean isStudent(Student student) {
-        boolean isPointsRow =
-                !hasId(student) && Spelling.letters(student.name()).equals("pointspossible");
-        return !student.label().isEmpty()
-                && !isPointsRow
-                && !STAFF.contains(Spelling.letters(student.cell(Column.ROLE)));
+    /** Canvas has this row below its header, and one without a name for the posting policy. */
+    private static boolean isPointsRow(Student student) {
+        return !hasId(student) && Spelling.letters(student.name()).equals("pointspossible");
     }
 
     private static boolean hasId(Student student) {

@@ -1,8 +1,10 @@
 package quorumbook.repl.grading.roster;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.intake.Arrival;
 
 /**
  * One row of a roster. What the roster does not say is empty.
@@ -31,6 +33,15 @@ public record Student(long line, String name, String canvasId, String participan
 
     public String email() {
         return cell(Column.EMAIL);
+    }
+
+    /** A time of Moodle's English or German grading worksheet. */
+    public Arrival time(Column column) {
+        String text = cell(column).replaceAll("\\p{Zs}+", " ");
+        Arrival english = Arrival.parse(text, "EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US);
+        return english.equals(Arrival.UNKNOWN)
+                ? Arrival.parse(text, "EEEE, d. MMMM uuuu, H:mm", Locale.GERMAN)
+                : english;
     }
 
     /** The name, or an id if the roster has no name. */

@@ -13,9 +13,10 @@ import quorumbook.labs.kit.Message;
  *
  * @param notes whole sentences, which the learner may read
  * @param comment the teacher's own words; may be empty
+ * @param source the file and line of the override, for the teacher only; empty if there is none
  */
-public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment) {
-    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "");
+public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, String source) {
+    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "", "");
 
     public enum Flag {
         LATE,
@@ -33,11 +34,12 @@ public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment) 
         return new Adjustment(
                 Stream.concat(flags.stream(), Stream.of(more)).collect(Collectors.toSet()),
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
-                comment);
+                comment,
+                source);
     }
 
-    public Adjustment withComment(String text) {
-        return new Adjustment(flags, notes, text);
+    public Adjustment withOverride(String text, String line) {
+        return new Adjustment(flags, notes, text, line);
     }
 
     /** Such as {@code late}. */

@@ -2,8 +2,10 @@ package quorumbook.repl.grading.term;
 
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.rubric.Total;
 
 /** Exercises that are due together. */
@@ -21,6 +23,18 @@ public record Assignment(
         int percentAfter(long days) {
             return (int) Math.min(100, percent * (perDay ? days : Math.min(1, days)));
         }
+    }
+
+    /** Whether most of the work with a known time first arrived months after the due time, as with last year's dates. */
+    public boolean isMonthsLate(List<Intake> intakes) {
+        List<ZonedDateTime> arrivals = intakes.stream()
+                .flatMap(intake -> intake.versions().stream()
+                        .filter(each -> exercises.contains(each.exercise()))
+                        .flatMap(each -> each.arrival().in(due.getZone()).stream())
+                        .min(Comparator.naturalOrder())
+                        .stream())
+                .toList();
+        return 2 * arrivals.stream().filter(due.plusMonths(2)::isBefore).count() > arrivals.size();
     }
 
     public Total total() {

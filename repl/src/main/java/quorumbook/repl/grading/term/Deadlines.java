@@ -2,7 +2,9 @@ package quorumbook.repl.grading.term;
 
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,6 +20,7 @@ public final class Deadlines {
 
     private final Term term;
     private final Map<Grant, ZonedDateTime> extensions = new HashMap<>();
+    private final List<Assignment.Extension> unused = new ArrayList<>();
 
     private record Grant(String learner, String assignment) {}
 
@@ -25,26 +28,31 @@ public final class Deadlines {
         this.term = term;
     }
 
-    /** @param problems gets a message for each extension that names nobody or several people; it is left out */
+    /** @param problems gets a message for each extension that fits several people; it is left out */
     public static Deadlines of(Term term, People people, Consumer<String> problems) {
         Deadlines deadlines = new Deadlines(term);
         for (Assignment assignment : term.assignments()) {
             for (Assignment.Extension extension : assignment.extensions()) {
                 try {
                     people.find(extension.student(), extension.where())
-                            .orElseThrow(() -> new IllegalArgumentException(
-                                    People.unknown(extension.student(), extension.where())))
-                            .keys()
-                            .forEach(key -> deadlines.extensions.merge(
-                                    new Grant(key, assignment.name()),
-                                    extension.due(),
-                                    (one, other) -> one.isAfter(other) ? one : other));
+                            .ifPresentOrElse(
+                                    person -> person.keys()
+                                            .forEach(key -> deadlines.extensions.merge(
+                                                    new Grant(key, assignment.name()),
+                                                    extension.due(),
+                                                    (one, other) -> one.isAfter(other) ? one : other)),
+                                    () -> deadlines.unused.add(extension));
                 } catch (IllegalArgumentException e) {
                     problems.accept(String.valueOf(e.getMessage()));
                 }
             }
         }
         return deadlines;
+    }
+
+    /** The extensions that name nobody in this class. The term's file may be that of a course with several sections. */
+    public List<Assignment.Extension> unused() {
+        return List.copyOf(unused);
     }
 
     public Term term() {

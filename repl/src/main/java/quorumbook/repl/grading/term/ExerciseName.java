@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.term;
 
+import java.text.Normalizer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -10,14 +11,18 @@ final class ExerciseName {
 
     /** @throws IllegalArgumentException that begins with {@code where} */
     static String resolve(String name, Collection<String> known, String where) {
-        String lower = name.toLowerCase(Locale.ROOT);
-        List<String> found = known.stream()
-                .filter(id -> id.equals(lower) || id.endsWith("/" + lower))
-                .toList();
+        List<String> found = matches(name, known);
         if (found.size() != 1) {
             throw new IllegalArgumentException("%s: '%s' does not name one exercise. Write one of %s."
                     .formatted(where, name, String.join(", ", found.isEmpty() ? known : found)));
         }
         return found.get(0);
+    }
+
+    static List<String> matches(String name, Collection<String> known) {
+        String lower = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return known.stream()
+                .filter(id -> id.equals(lower) || id.endsWith("/" + lower))
+                .toList();
     }
 }

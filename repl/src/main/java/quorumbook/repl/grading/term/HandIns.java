@@ -43,7 +43,7 @@ public final class HandIns {
 
     private boolean hadTerm;
 
-    /** @param term whether the last run had assignments */
+    /** @param term whether any run had assignments */
     record Content(boolean term, List<HandIn> handIns) {}
 
     private HandIns(Deadlines deadlines) {
@@ -72,7 +72,7 @@ public final class HandIns {
         FILE.write(
                 store,
                 new Content(
-                        !deadlines.term().equals(Term.NONE),
+                        hadTerm || !deadlines.term().equals(Term.NONE),
                         versions.values().stream().flatMap(List::stream).toList()));
     }
 
@@ -111,7 +111,7 @@ public final class HandIns {
                 .toList();
     }
 
-    /** Whether the last run had assignments, and this one has none. */
+    /** Whether an earlier run had assignments, and this one has none. */
     public boolean hasLostItsTerm() {
         return hadTerm && deadlines.term().equals(Term.NONE);
     }

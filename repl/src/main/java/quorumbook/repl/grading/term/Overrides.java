@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import quorumbook.labs.history.Sentence;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -24,7 +25,7 @@ import quorumbook.repl.grading.term.OverridesFile.Line;
 public final class Overrides {
     public static final String FILE = "overrides.csv";
 
-    private static final StateFile<Seen> SEEN = new StateFile<>("overrides-seen.json", Seen.class);
+    private static final StateFile<Seen> SEEN = new StateFile<>(OverridesFolder.SEEN, Seen.class);
 
     private final Map<List<String>, Line> lines = new LinkedHashMap<>();
     private final Map<String, List<String>> seen = new TreeMap<>();
@@ -39,19 +40,10 @@ public final class Overrides {
     }
 
     /** @throws IllegalArgumentException with the file, the line and what to do */
-    public static Overrides in(Path out, People people, Collection<String> known, Rubric rubric) {
+    public static Overrides in(
+            Path out, People people, Collection<String> known, Rubric rubric, Consumer<String> remarks) {
         Overrides overrides = new Overrides();
-        for (Line line : new OverridesFile(out.resolve(FILE), people, known, rubric).read()) {
-            Line earlier = overrides.lines.put(List.of(line.person().key(), line.exercise()), line);
-            if (earlier != null) {
-                throw new IllegalArgumentException("%s: %s already decides %s of %s. Keep one of the two lines."
-                        .formatted(
-                                line.where(),
-                                earlier.where(),
-                                line.exercise(),
-                                line.person().name()));
-            }
-        }
+        overrides.lines.putAll(new OverridesFolder(out, remarks).read(people, known, rubric));
         SEEN.read(out).ifPresent(stored -> overrides.seen.putAll(stored.submissions()));
         return overrides;
     }
@@ -103,7 +95,8 @@ public final class Overrides {
         if (line == null) {
             return scored;
         }
-        Adjustment adjustment = scored.adjustment().withComment(line.comment());
+        Adjustment adjustment =
+                scored.adjustment().withOverride(line.comment(), line.file().getFileName() + ":" + line.number());
         if (line.points().isPresent()) {
             String points = Score.plain(line.points().get());
             adjustment = adjustment.with(

@@ -2,34 +2,53 @@ package quorumbook.repl.grading.term;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import quorumbook.repl.file.SavedText;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
-import quorumbook.repl.grading.roster.Table;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.table.Layout;
+import quorumbook.repl.grading.table.Row;
+import quorumbook.repl.grading.table.Table;
 
-/** Reads the teacher's {@code overrides.csv}, as an editor or a spreadsheet has saved it. */
-final class OverridesFile {
+/** Reads a file of overrides, as an editor or a spreadsheet has saved it. */
+final class OverridesFile implements Layout<String> {
     static final List<String> HEADER = List.of("student", "exercise", "points", "comment");
     private static final int LONGEST_COMMENT = 2_000;
+    private static final Pattern DECIMALS = Pattern.compile("\\d\\d?(?!\\d)");
 
     private final Path file;
     private final People people;
     private final Collection<String> known;
     private final Rubric rubric;
+    private final Consumer<String> remarks;
 
     /** @param points empty if the line only comments */
     record Line(
-            Person person, String student, String exercise, Optional<BigDecimal> points, String comment, String where) {
+            Person person,
+            String student,
+            String exercise,
+            Optional<BigDecimal> points,
+            String comment,
+            Path file,
+            long number) {
+        String where() {
+            return file + ":" + number;
+        }
+
         /** The same after the rows were sorted, or a spreadsheet has reformatted the numbers. */
         String digest() {
             return Sha256.of(String.join(
@@ -39,75 +58,106 @@ final class OverridesFile {
                     points.map(Score::plain).orElse(""),
                     comment));
         }
+
+        boolean agreesWith(Line other) {
+            return points.map(Score::plain).equals(other.points.map(Score::plain)) && comment.equals(other.comment);
+        }
     }
 
-    OverridesFile(Path file, People people, Collection<String> known, Rubric rubric) {
+    OverridesFile(Path file, People people, Collection<String> known, Rubric rubric, Consumer<String> remarks) {
+        this.remarks = remarks;
         this.file = file;
         this.people = people;
         this.known = known;
         this.rubric = rubric;
     }
 
+    @Override
+    public Optional<String> column(String heading) {
+        String singular = heading.toLowerCase(Locale.ROOT).replaceFirst("s?:?$", "");
+        return HEADER.stream()
+                .filter(each -> each.equals(singular) || each.equals(singular + "s"))
+                .findFirst();
+    }
+
+    @Override
+    public boolean isHeader(Set<String> columns) {
+        return columns.size() > 1;
+    }
+
+    @Override
+    public boolean isData(Map<String, String> cells) {
+        return !cells.getOrDefault("student", "").isEmpty()
+                && !ExerciseName.matches(cells.getOrDefault("exercise", ""), known)
+                        .isEmpty();
+    }
+
     List<Line> read() {
-        String text = text();
-        if (text.isBlank()) {
-            return List.of();
-        }
-        Table table = Table.of(text);
-        List<String> header = table.header().stream()
-                .map(each -> each.toLowerCase(Locale.ROOT))
+        Table<String> table = table();
+        List<String> missing = HEADER.stream()
+                .filter(each -> !table.columns().containsKey(each))
                 .toList();
-        if (!header.containsAll(HEADER)) {
+        if (!missing.isEmpty() && !(table.header().isEmpty() && table.rows().isEmpty())) {
             throw refused(
                     file + ":1",
-                    "the header is incomplete. Write " + String.join(",", HEADER) + " into the first line.");
+                    "the header lacks %s. Write %s into the first line."
+                            .formatted(String.join(", ", missing), String.join(",", HEADER)));
         }
-        return table.rows().stream().map(row -> line(row, header)).toList();
+        return table.rows().stream().map(row -> line(table, row)).toList();
     }
 
-    private String text() {
+    private Table<String> table() {
         try {
-            return Files.exists(file) ? SavedText.read(file) : "";
+            return Table.read(file, DecodedText.MAX_FILE_BYTES, this, remarks);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "Cannot read %s (%s). Save it as CSV.".formatted(file, e.getMessage()), e);
+                    "Cannot read the overrides in %s: %s.".formatted(file, e.getMessage()), e);
         }
     }
 
-    private Line line(Table.Row row, List<String> header) {
-        String where = file + ":" + row.line();
-        if (row.cells().stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty())) {
-            throw refused(
-                    where,
-                    "the line has more cells than the header. Put a cell that has a comma into \"quotation marks\".");
+    private Line line(Table<String> table, Row row) {
+        String where = table.where(row);
+        Map<String, String> cells = table.cells(row);
+        String student = cells.getOrDefault("student", "");
+        if (student.isEmpty()) {
+            throw refused(where, "the cell for the student is empty. Name the student in each line.");
         }
-        String student = row.cell(header.indexOf("student"));
         Person person = people.find(student, where)
                 .orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));
-        String exercise = ExerciseName.resolve(row.cell(header.indexOf("exercise")), known, where);
-        Optional<BigDecimal> points = Optional.of(row.cell(header.indexOf("points")))
+        String exercise = ExerciseName.resolve(cells.getOrDefault("exercise", ""), known, where);
+        Optional<BigDecimal> points = Optional.ofNullable(cells.get("points"))
                 .filter(cell -> !cell.isEmpty())
                 .map(cell -> points(cell, exercise, where));
-        return new Line(person, student, exercise, points, comment(row.cell(header.indexOf("comment")), where), where);
+        String comment = comment(cells.getOrDefault("comment", ""), where);
+        warnOfDecimalComma(table, row);
+        return new Line(person, student, exercise, points, comment, file, row.line());
+    }
+
+    /** "8,5 only the version" and "8,2 checks failed" look the same, so the line counts as it is written. */
+    private void warnOfDecimalComma(Table<String> table, Row row) {
+        int index = table.columns().getOrDefault("points", 0);
+        Matcher decimals = DECIMALS.matcher(row.cell(index + 1));
+        if (table.separator().equals(",") && row.cell(index).matches("\\d+") && decimals.lookingAt()) {
+            remarks.accept(Message.of(
+                    "{0}: the points are {1}, and the next cell begins with {2}. If you mean {1}.{2}, write that; otherwise write {1}.0.",
+                    table.where(row), row.cell(index), decimals.group()));
+        }
     }
 
     private BigDecimal points(String cell, String exercise, String where) {
         BigDecimal max = rubric.max(exercise);
-        return Optional.of(cell.replace(',', '.'))
-                .filter(text -> text.matches("\\d{1,9}(\\.\\d{1,2})?"))
+        // A Chinese keyboard types full-width digits.
+        return Optional.of(Normalizer.normalize(cell, Normalizer.Form.NFKC).replace(',', '.'))
+                .filter(text -> text.matches("\\d{1,9}(\\.\\d{1,2})?([Ee][+-]\\d\\d?)?"))
                 .map(BigDecimal::new)
-                .filter(number -> number.compareTo(max) <= 0)
+                .filter(number -> number.stripTrailingZeros().scale() <= 2 && number.compareTo(max) <= 0)
                 .orElseThrow(() -> refused(
                         where,
                         "'%s' cannot be the points of %s. Write a number from 0 to %s with at most two decimals."
                                 .formatted(cell, exercise, Score.plain(max))));
     }
 
-    private String comment(String cell, String where) {
-        // An unclosed quotation mark would show the following students' lines to this one.
-        if (cell.lines().skip(1).anyMatch(this::looksLikeARow)) {
-            throw refused(where, "the comment runs on into the next student's line. Add the missing quotation mark.");
-        }
+    private static String comment(String cell, String where) {
         if (cell.matches("\\d{1,2}")) {
             throw refused(where, "the comment is a number. Write the points with a decimal point, as in 7.5.");
         }
@@ -115,12 +165,6 @@ final class OverridesFile {
             throw refused(where, "the comment has more than %d characters. Shorten it.".formatted(LONGEST_COMMENT));
         }
         return cell.replaceAll("\\s+", " ");
-    }
-
-    private boolean looksLikeARow(String line) {
-        String[] cells = line.toLowerCase(Locale.ROOT).split("[ \"]*[,;\t][ \"]*", -1);
-        return cells.length > 2
-                && Stream.of(cells).anyMatch(cell -> known.stream().anyMatch(id -> ("/" + id).endsWith("/" + cell)));
     }
 
     private static IllegalArgumentException refused(String where, String why) {

@@ -6,10 +6,16 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The assignments of a course, in the order of their due times. No exercise is in two of them. */
-public record Term(List<Assignment> assignments) {
-    public static final Term NONE = new Term(List.of());
+/**
+ * The assignments of a course, in the order of their due times. No exercise is in two of them.
+ *
+ * @param remarks what was guessed when the file was read
+ */
+public record Term(List<Assignment> assignments, List<String> remarks) {
+    public static final Term NONE = new Term(List.of(), List.of());
 
     public Term {
         assignments = assignments.stream()
@@ -23,6 +29,19 @@ public record Term(List<Assignment> assignments) {
      */
     public static Term read(Path file, Collection<String> known) {
         return new TermFile(known).read(file);
+    }
+
+    /** Its remarks, and one on these extensions, which name nobody. */
+    public List<String> remarksWith(List<Assignment.Extension> unused) {
+        String names = unused.stream()
+                .map(each -> "'%s' (%s)".formatted(each.student(), each.where()))
+                .collect(Collectors.joining(", "));
+        String remark =
+                "--term: These extensions name nobody in this class, and are not applied: %s. That is right for students of another section; otherwise correct the name or id."
+                        .formatted(names);
+        return unused.isEmpty()
+                ? remarks
+                : Stream.concat(remarks.stream(), Stream.of(remark)).toList();
     }
 
     public Optional<Assignment> with(String exercise) {

@@ -2,9 +2,6 @@ package quorumbook.repl.grading.term;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.grading.rubric.Place;
+import quorumbook.repl.grading.table.EncodingRemark;
 
 /** Reads the YAML file that docs/term.md describes. */
 final class TermFile {
-    private static final Pattern TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:T| +)(\\d\\d?):(\\d\\d)(?::\\d\\d)? *(\\S*)");
     private static final Pattern LATE = Pattern.compile("(?i)(100|\\d\\d?) *%( +(?:per|a) +day)?");
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}]\\P{C}{0,59}");
 
@@ -37,9 +34,11 @@ final class TermFile {
         try {
             Place root = Place.read(file, "the file is empty; it begins with assignments:");
             root.keys("assignments");
-            return new Term(root.required("assignments").items().stream()
-                    .map(this::assignment)
-                    .toList());
+            return new Term(
+                    root.required("assignments").items().stream()
+                            .map(this::assignment)
+                            .toList(),
+                    EncodingRemark.of(file, DecodedText.read(file)).stream().toList());
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "Cannot read %s. Give --term a YAML file that exists and that you may read.".formatted(file), e);
@@ -55,14 +54,14 @@ final class TermFile {
         }
         List<String> exercises =
                 place.required("exercises").items().stream().map(this::exercise).toList();
-        ZonedDateTime due = time(place.required("due"), "");
+        ZonedDateTime due = new DueTime(place.required("due")).read(Optional.empty());
         List<Assignment.Extension> extensions = new ArrayList<>();
         Optional.ofNullable(keys.get("extensions"))
                 .filter(each -> !each.isScalar() || !each.text().isEmpty())
                 .map(Place::entries)
                 .orElse(Map.of())
                 .forEach((student, until) -> {
-                    ZonedDateTime extended = time(until, due.getZone().getId());
+                    ZonedDateTime extended = new DueTime(until).read(Optional.of(due.getZone()));
                     if (extended.isBefore(due)) {
                         throw until.refused(
                                 "this extension ends before the assignment is due; write a later time, or delete it");
@@ -83,23 +82,6 @@ final class TermFile {
             throw place.refused(id + " is assigned twice; keep it in one assignment");
         }
         return id;
-    }
-
-    /** @param defaultZone empty if the time must state one */
-    private static ZonedDateTime time(Place place, String defaultZone) {
-        Matcher time = TIME.matcher(place.text());
-        String remedy =
-                "'%s' is no date, time and zone; write it like 2027-03-08 23:59 Europe/Berlin".formatted(place.text());
-        if (!time.matches()) {
-            throw place.refused(remedy);
-        }
-        try {
-            return LocalDate.parse(time.group(1))
-                    .atTime(Integer.parseInt(time.group(2)), Integer.parseInt(time.group(3)))
-                    .atZone(ZoneId.of(time.group(4).isEmpty() ? defaultZone : time.group(4)));
-        } catch (DateTimeException e) {
-            throw place.refused(remedy);
-        }
     }
 
     private static Assignment.LateRule late(Place place) {

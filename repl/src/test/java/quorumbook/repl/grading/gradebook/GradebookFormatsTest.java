@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Identity.Site;
 import quorumbook.repl.grading.intake.Learners;
@@ -59,7 +61,8 @@ class GradebookFormatsTest {
         assertThat(written.notes())
                 .containsExactly(
                         "Open points are empty cells: 张伟.",
-                        "Without a submission the cells are empty, not 0: Late, Lee.");
+                        "Without a submission the cells are empty, not 0: Late, Lee.",
+                        "An assignment that exists in Canvas keeps its maximum. Give it ours (zookeeper/tree 10.00, zookeeper/lock 10.00, Quorumbook total 20.00), or name it the same in --term and give Canvas's export as --roster to have the points scaled.");
     }
 
     @Test
@@ -70,7 +73,7 @@ class GradebookFormatsTest {
         GradebookFormat.Written written = write(new CanvasCsv(), TREE);
 
         assertThat(Files.readAllLines(written.file())).hasSize(3).endsWith("'=points possible,1,,,,10.00");
-        assertThat(written.notes()).singleElement().asString().endsWith("is known: ben.");
+        assertThat(written.notes()).hasSize(2).first().asString().endsWith("is known: ben.");
     }
 
     @Test
@@ -135,6 +138,46 @@ class GradebookFormatsTest {
                         "Teilnehmer/in7,Zoé O'Neil,66.70,-",
                         "Teilnehmer/in8,张伟,,-");
         assertThat(written.notes().get(0)).contains("scaled from 10.00 to the assignment's maximum of 100.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100.00, 100.00, 66.70", "'1.000,00', 1000.00, 667.00", "'1,000.00', 1000.00, 667.00", "5, 5.0, 3.34"})
+    void pointsAreScaledToAnAssignmentThatCanvasHasAlready(String possible, String maximum, String points)
+            throws IOException {
+        roster("""
+                Student,ID,SIS User ID,SIS Login ID,Section,Tree (77),Other (78),Current Score
+                    Points Possible,,,,,"%s",3.00,(read only)
+                Zoé,1,007123,zoneil,A,,,
+                """.formatted(possible));
+        add(Site.CANVAS, "zoe", "1", twoOfThree("z", TREE));
+
+        GradebookFormat.Written written = write(new CanvasCsv(), TREE);
+
+        assertThat(Files.readAllLines(written.file()))
+                .containsExactly(
+                        "Student,ID,SIS User ID,SIS Login ID,Section,Tree (77)",
+                        "Points Possible,,,,," + maximum,
+                        "Zoé,1,007123,zoneil,A," + points);
+        assertThat(written.notes()).singleElement().asString().contains("scaled from 10.00 to the " + maximum);
+    }
+
+    @Test
+    void aWorksheetHasTimesThatMoodleCanReadAndNamesThoseWhomItMaySkip() throws IOException {
+        roster("""
+                ID;Vollständiger Name;Bewertung;Bestwertung;Zuletzt geändert (Bewertung)
+                Teilnehmer/in7;Ana;;10;Dienstag, 5. März 2097, 14:20
+                Teilnehmer/in8;Ben;;10;mardi 5 mars 2097, 14:20
+                """);
+        add(Site.MOODLE, "Ana", "7", nothing("a", TREE));
+        add(Site.MOODLE, "Ben", "8", passed("b", TREE));
+
+        GradebookFormat.Written written = write(new MoodleCsv(), TREE);
+
+        assertThat(Files.readAllLines(written.file())).contains("Teilnehmer/in7,Ana,0.00,2097-03-05 14:20");
+        assertThat(written.notes())
+                .anyMatch(note -> note.startsWith("Upload the worksheet first"))
+                .anyMatch(note -> note.contains("a grade of 0") && note.endsWith(": Ana."))
+                .anyMatch(note -> note.contains("is not understood") && note.endsWith(": Ben."));
     }
 
     @Test

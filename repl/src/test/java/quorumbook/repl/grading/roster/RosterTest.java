@@ -16,6 +16,7 @@ import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RosterTest {
@@ -107,6 +108,74 @@ class RosterTest {
         assertThat(read("Matricule,Nom,Groupe\n21001,Ana,G1\n21002,Ben,G2\n").students())
                 .extracting(Student::number)
                 .containsExactly("21001", "21002");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Name,Student ID,Email/Ruiz, Ana,1001,a@x.org               | 2: the line has more cells
+            Name,Student ID,Email/Ruiz, Ana,1001                       | 2: '1001' is in the column 'Email'
+            Name,Student ID,Section/Ruiz, Ana,1001,                    | 2: 'Ana' is in the column 'Student ID'
+            Name,Student ID,Email/Ana,a@x.org                          | 2: 'a@x.org' is in the column 'Student ID'
+            Ana,1001/Name,Student ID/Zoe,1002                          | 1: this row is above the header
+            Name,Student ID/Ana,1001/Student ID,Name/1002,Ben          | 3: this is a second header
+            Name,Notes/Ana,"late/Ben,ill                               | 2: a cell runs on
+            Name,Notes/Ana,"late/Ben,"ill"/Cy,                         | 2: a cell runs on
+            Name,Student ID,Notes/Ana,1001,"late/Ben,1002,a 5"/Cy,1003 | 2: a cell runs on
+            """)
+    void aRowThatWouldBeLostOrShiftedIsRefusedWithItsLine(String lines, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(lines.replace('/', '\n')))
+                .withMessageContaining("roster.csv:" + message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Ana/Name/Zoe                                    | 1: what is above the header is not read: 'Ana'
+            Course:,CS101/Name,Student ID/Ana,1001          | 1: what is above the header is not read
+            Name,Username,Section/Ruiz, Ana,ana,/Ben,ben,A  | 2: the header has another number of cells
+            Name,Section/Ana,A/,B                           | 3: a row without a name or id is left out
+            Name,Role/Ana,Student/Tom,TA                    | 3: staff is left out: 'Tom, TA'
+            Name,ID/Ana,1/Ana,1                             | 3: a student who is listed again
+            Name,Email,E-mail/Ana,,a@x.org                  | 1: column 3, 'E-mail', is not read
+            Name,,Email/Ana,1001,                           | 2: column 2 has no heading
+            Name,ID/Ana,2.021E+11                           | 2: a spreadsheet has damaged the id
+            Nom,Matricule/Ana,1001/Ben,1002                 | 1: these headings are not understood
+            """)
+    void whatIsLeftOutOrInDoubtGetsARemark(String lines, String remark) throws IOException {
+        assertThat(read(lines.replace('/', '\n')).remarks())
+                .singleElement()
+                .asString()
+                .contains("roster.csv:" + remark);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Ana,1001,Student\nBen,1002,Student\n",
+                "Name,ID\nAna,1001\n\uFEFFName,ID\nBen,1002\n",
+                "```csv\nName,ID\nAna,1001\nBen,1002\n```\n",
+                "ID, Name\n1001, \"Ana\"\n1002, \"Ben\"\n"
+            })
+    void noStudentIsTakenForAHeaderAndNoHeaderForAStudent(String text) throws IOException {
+        assertThat(students(text)).extracting(Student::number).containsExactly("1001", "1002");
+    }
+
+    @Test
+    void aWorkbookKeepsTheZerosThatItShowsAndNamesTheSheetsThatAreNotRead() throws IOException {
+        Path file = folder.resolve("roster.xlsx");
+        try (OutputStream out = Files.newOutputStream(file);
+                Workbook workbook = new Workbook(out, "Test", null)) {
+            for (String name : List.of("Monday", "Friday")) {
+                Worksheet sheet = workbook.newWorksheet(name);
+                sheet.value(0, 0, "Student ID");
+                sheet.value(1, 0, 31001);
+                sheet.style(1, 0).format("0000000").set();
+            }
+        }
+        Roster roster = Roster.read(file);
+
+        assertThat(roster.students()).extracting(Student::number).containsExactly("0031001");
+        assertThat(roster.remarks()).singleElement().asString().contains("'Friday' is not read, only 'Monday'");
     }
 
     @Test

@@ -1,0 +1,76 @@
+package quorumbook.repl.grading.table;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A text, split at each separator that it may have. */
+final class CsvSheets {
+    /** Excel's hint at the separator, and the fence around a table that was copied from Markdown. */
+    private static final Pattern MARKUP = Pattern.compile("sep=.?|```\\w*");
+
+    private CsvSheets() {}
+
+    static List<Sheet> of(String text) {
+        // The comma is last: in a list with one column it is part of a name.
+        return Stream.of("\t", ";", "|", ",")
+                .map(separator -> sheet(text, separator))
+                .toList();
+    }
+
+    private static Sheet sheet(String text, String separator) {
+        List<String> lines = text.lines().toList();
+        List<Row> rows = rows(text, separator);
+        return new Sheet(
+                "",
+                separator,
+                rows,
+                IntStream.range(0, rows.size())
+                        .filter(i -> rows.get(i).spansLines() && !isClosed(source(rows, i, lines), separator))
+                        .mapToObj(rows::get)
+                        .findFirst());
+    }
+
+    static List<Row> rows(String text, String separator) {
+        try {
+            return rows(text, reader(separator).trimWhitespacesAroundQuotes(true));
+        } catch (CsvParseException e) {
+            // Such as the title '"Autumn" class'. The library cannot allow both.
+            return rows(text, reader(separator).allowExtraCharsAfterClosingQuote(true));
+        }
+    }
+
+    private static List<Row> rows(String text, CsvReader.CsvReaderBuilder reader) {
+        return reader.ofCsvRecord(text).stream()
+                .map(record -> new Row(record.getStartingLineNumber(), record.getFields()))
+                .filter(Row::hasText)
+                .filter(row -> !MARKUP.matcher(String.join("", row.cells())).matches())
+                .toList();
+    }
+
+    private static String source(List<Row> rows, int index, List<String> lines) {
+        int end = index + 1 < rows.size() ? (int) rows.get(index + 1).line() - 1 : lines.size();
+        return String.join("\n", lines.subList((int) rows.get(index).line() - 1, end));
+    }
+
+    /** A cell without its closing mark takes in a line that is added, or ends at the opening mark of another cell. */
+    private static boolean isClosed(String row, String separator) {
+        try {
+            return reader(separator).trimWhitespacesAroundQuotes(true).ofCsvRecord(row + "\nend").stream()
+                            .count()
+                    > 1;
+        } catch (CsvParseException e) {
+            return false;
+        }
+    }
+
+    private static CsvReader.CsvReaderBuilder reader(String separator) {
+        return CsvReader.builder()
+                .fieldSeparator(separator)
+                .allowExtraFields(true)
+                .allowMissingFields(true);
+    }
+}

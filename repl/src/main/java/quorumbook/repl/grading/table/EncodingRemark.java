@@ -1,0 +1,41 @@
+package quorumbook.repl.grading.table;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import quorumbook.lessons.text.DecodedText;
+
+/** Tells the teacher that characters of a file may be wrong, and quotes some so that they can judge. */
+public final class EncodingRemark {
+    private static final int BEFORE = 20;
+
+    private EncodingRemark() {}
+
+    public static Optional<String> of(Path file, DecodedText decoded) {
+        return decoded.isGuessed()
+                ? first(file, decoded, character -> character > 0x7f)
+                        .map(found ->
+                                "%s: the file is not UTF-8, and is read as %s: '%s'. If that is wrong, save it as UTF-8."
+                                        .formatted(found.where(), decoded.encoding(), found.text()))
+                : first(file, decoded, character -> character == '\uFFFD')
+                        .map(found -> "%s: a character was lost when the file was saved: '%s'. Type it again."
+                                .formatted(found.where(), found.text()));
+    }
+
+    private record Excerpt(String where, String text) {}
+
+    private static Optional<Excerpt> first(Path file, DecodedText decoded, IntPredicate isSuspect) {
+        List<String> lines = decoded.text().lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(index -> lines.get(index).chars().anyMatch(isSuspect))
+                .mapToObj(index -> {
+                    String line = lines.get(index);
+                    int at = (int) line.chars().takeWhile(isSuspect.negate()).count();
+                    Row shown = new Row(index + 1, List.of(line.substring(Math.max(0, at - BEFORE))));
+                    return new Excerpt(file + ":" + shown.line(), shown.excerpt());
+                })
+                .findFirst();
+    }
+}

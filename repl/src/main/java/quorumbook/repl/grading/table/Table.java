@@ -1,0 +1,63 @@
+package quorumbook.repl.grading.table;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The rows of a CSV or xlsx file, with its encoding, separator or sheet, and header found.
+ *
+ * @param separator empty for a workbook
+ * @param columns the position of each understood column; empty if there is no header
+ * @param rows below the header, without empty ones
+ * @param <C> the columns of its {@link Layout}
+ */
+public record Table<C>(Path file, String separator, List<String> header, Map<C, Integer> columns, List<Row> rows) {
+    /**
+     * @param remarks gets a sentence for each guess, and for whatever is not read
+     * @throws IOException if the file is neither text nor a workbook, or is too large
+     * @throws IllegalArgumentException with the file, the line and what to do, if a row would be lost or shifted
+     */
+    public static <C> Table<C> read(Path file, int maxBytes, Layout<C> layout, Consumer<String> remarks)
+            throws IOException {
+        return new TableReader<>(file, layout, remarks).read(maxBytes);
+    }
+
+    /** The row's cells in the understood columns. */
+    public Map<C, String> cells(Row row) {
+        Map<C, String> cells = new HashMap<>();
+        columns.forEach((column, index) -> cells.put(column, row.cell(index)));
+        return cells;
+    }
+
+    /** The file and the line, with which a message begins. */
+    public String where(Row row) {
+        return file + ":" + row.line();
+    }
+
+    public IllegalArgumentException refused(Row row, String why) {
+        return new IllegalArgumentException(where(row) + ": " + why);
+    }
+
+    /** One remark on all these rows, which quotes the first. Empty if there are none. */
+    public Optional<String> remark(List<Row> some, String what) {
+        return some.stream()
+                .findFirst()
+                .map(first -> "%s: %s: '%s'%s."
+                        .formatted(
+                                where(first),
+                                what,
+                                first.excerpt(),
+                                some.size() == 1
+                                        ? ""
+                                        : ", and %d more up to line %d"
+                                                .formatted(
+                                                        some.size() - 1,
+                                                        some.get(some.size() - 1)
+                                                                .line())));
+    }
+}

@@ -1,0 +1,181 @@
+package quorumbook.repl.grading.table;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.LimitedInput;
+
+/** Finds a file's header, and accounts for every other row. */
+record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
+    /** The first bytes of .xlsx and .ods, and of .xls. Blackboard's ".xls" is text, and is read. */
+    private static final Set<String> WORKBOOKS = Set.of("504b0304", "d0cf11e0");
+
+    private static final Pattern ADDRESS_OR_ID = Pattern.compile("\\S+@\\S+|\\p{Alpha}{0,3}\\d{4,}");
+
+    /** Saves looking up each number of a large gradebook. */
+    private static final Pattern HEADING = Pattern.compile("\\D.{0,80}", Pattern.DOTALL);
+
+    /** A row that can be the header. */
+    private record Header<C>(Sheet sheet, int index, Map<C, Integer> columns) {
+        Row row() {
+            return sheet.rows().get(index);
+        }
+    }
+
+    /** The header is the row, and the separator or sheet the one, with which most columns are understood. */
+    Table<C> read(int maxBytes) throws IOException {
+        List<Sheet> sheets = sheets(maxBytes);
+        Optional<Header<C>> header = sheets.stream()
+                .flatMap(this::headers)
+                .max(Comparator.comparingInt(each -> each.columns().size()));
+        Sheet sheet = header.map(Header::sheet).orElseGet(() -> withMostCells(sheets));
+        sheets.stream()
+                .filter(other ->
+                        !other.name().equals(sheet.name()) && !other.rows().isEmpty())
+                .forEach(other ->
+                        remarks.accept("%s: the sheet '%s' is not read, only '%s'. Move any rows that count there."
+                                .formatted(file, other.name(), sheet.name())));
+        Table<C> table = header.map(this::below)
+                .orElseGet(() -> new Table<>(file, sheet.separator(), List.of(), Map.of(), sheet.rows()));
+        Optional<Row> unclosed = sheet.unclosed()
+                .or(() -> table.rows().stream()
+                        .filter(row -> containsARow(table, row))
+                        .findFirst());
+        if (unclosed.isPresent()) {
+            throw table.refused(unclosed.get(), "a cell runs on into the next lines. Add the missing quotation mark.");
+        }
+        header.ifPresent(found -> {
+            checkTitle(table, sheet.rows().subList(0, found.index()));
+            checkColumns(table, found.row());
+        });
+        return table;
+    }
+
+    private List<Sheet> sheets(int maxBytes) throws IOException {
+        byte[] bytes = LimitedInput.read(file, maxBytes);
+        if (WORKBOOKS.contains(HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length)))) {
+            return XlsxSheets.of(bytes, maxBytes);
+        }
+        DecodedText decoded = DecodedText.of(bytes);
+        EncodingRemark.of(file, decoded).ifPresent(remarks);
+        try {
+            // Files that were joined have a byte order mark each.
+            return CsvSheets.of(decoded.text().replace("\uFEFF", ""));
+        } catch (CsvParseException e) {
+            throw new IOException("it is no table. Save it as CSV", e);
+        }
+    }
+
+    private static Sheet withMostCells(List<Sheet> sheets) {
+        return sheets.stream()
+                .filter(sheet -> !sheet.rows().isEmpty())
+                .max(Comparator.comparingLong(sheet -> sheet.rows().stream()
+                        .filter(row -> row.cells().size() > 1)
+                        .count()))
+                .orElse(new Sheet("", "", List.of(), Optional.empty()));
+    }
+
+    private Stream<Header<C>> headers(Sheet sheet) {
+        return IntStream.range(0, sheet.rows().size())
+                .mapToObj(
+                        index -> new Header<>(sheet, index, columns(sheet.rows().get(index))))
+                .filter(header -> !header.columns().isEmpty());
+    }
+
+    /** Empty if the row is no header. One known word beside an id, such as the role "Student", does not make it one. */
+    private Map<C, Integer> columns(Row row) {
+        Map<C, Integer> columns = new HashMap<>();
+        for (int i = row.cells().size() - 1; i >= 0; i--) {
+            int index = i;
+            if (HEADING.matcher(row.cell(i)).matches()) {
+                layout.column(row.cell(i)).ifPresent(column -> columns.put(column, index));
+            }
+        }
+        boolean isData = columns.size() == 1 && row.cells().stream().anyMatch(ADDRESS_OR_ID.asMatchPredicate());
+        return !isData && layout.isHeader(columns.keySet()) ? columns : Map.of();
+    }
+
+    /** Files that were joined repeat the header. */
+    private Table<C> below(Header<C> header) {
+        List<Row> rows = new ArrayList<>();
+        Sheet sheet = header.sheet();
+        for (Row row : sheet.rows().subList(header.index() + 1, sheet.rows().size())) {
+            Map<C, Integer> columns = columns(row);
+            if (columns.equals(header.columns())) {
+                continue;
+            }
+            if (columns.size() > 1) {
+                throw new IllegalArgumentException(
+                        "%s:%d: this is a second header, with other columns than line %d. Put all rows under one header."
+                                .formatted(file, row.line(), header.row().line()));
+            }
+            rows.add(row);
+        }
+        return new Table<>(file, sheet.separator(), header.row().cells(), header.columns(), List.copyOf(rows));
+    }
+
+    /** Two stray quotation marks make one valid cell of the rows between them. */
+    private boolean containsARow(Table<C> table, Row row) {
+        return !table.separator().isEmpty()
+                && row.cells().stream()
+                        .flatMap(cell -> cell.lines().skip(1))
+                        .flatMap(line -> CsvSheets.rows(line, table.separator()).stream())
+                        .anyMatch(inner -> inner.cells().size() > 1 && layout.isData(table.cells(inner)));
+    }
+
+    private void checkTitle(Table<C> table, List<Row> above) {
+        for (Row row : above) {
+            if (layout.isData(table.cells(row))) {
+                throw table.refused(
+                        row,
+                        "this row is above the header, as after sorting. Move the header to the top, or delete the row if it is a title.");
+            }
+        }
+        table.remark(above, "what is above the header is not read").ifPresent(remarks);
+    }
+
+    private void checkColumns(Table<C> table, Row header) {
+        int width = header.cells().size();
+        for (Row row : table.rows()) {
+            if (row.hasTextFrom(width)) {
+                throw table.refused(
+                        row,
+                        "the line has more cells than the header. Put a cell that has a '%s' into \"quotation marks\"."
+                                .formatted(table.separator()));
+            }
+        }
+        for (int i = 0; i < width; i++) {
+            int index = i;
+            if (header.cell(index).isEmpty()) {
+                List<Row> filled = table.rows().stream()
+                        .filter(row -> !row.cell(index).isEmpty())
+                        .toList();
+                table.remark(filled, "column %d has no heading, and is not read".formatted(index + 1))
+                        .ifPresent(remarks);
+            }
+            layout.column(header.cell(index))
+                    .map(table.columns()::get)
+                    .filter(first -> first != index)
+                    .ifPresent(first -> remarks.accept("%s: column %d, '%s', is not read, because column %d is '%s'."
+                            .formatted(
+                                    table.where(header),
+                                    index + 1,
+                                    header.cell(index),
+                                    first + 1,
+                                    header.cell(first))));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package quorumbook.repl.grading.term;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.repl.grading.rubric.Place;
+
+/** Reads a time such as {@code 2027-03-08 23:59 Europe/Berlin}, and names the part that is wrong. */
+record DueTime(Place place) {
+    private static final Pattern PARTS = Pattern.compile(
+            "(?<date>.*?)(?:(?:^|T|,? +)(?<time>\\d\\d?:[\\d:.]*(?: *[AaPp]\\.?[Mm]\\b\\.?)?) *(?<zone>.*))?",
+            Pattern.DOTALL);
+    private static final DateTimeFormatter DATE = strict("uuuu-M-d");
+    private static final DateTimeFormatter TIME = strict("H:mm[:ss]");
+
+    /** What people probably mean. These are only suggested: an abbreviation can mean several zones, and has no summer time. */
+    private static final Map<String, String> SUGGESTIONS = Map.of(
+            "e[sd]?t|eastern.*", "America/New_York",
+            "c[sd]?t", "America/Chicago, or for China Asia/Shanghai",
+            "m[sd]?t", "America/Denver",
+            "p[sd]?t|pacific( .*)?", "America/Los_Angeles",
+            "aoe", "UTC-12",
+            "bst", "Europe/London",
+            "cest|mes?z", "Europe/Berlin",
+            ".*(beijing|china|北京).*", "Asia/Shanghai");
+
+    /** @param defaultZone empty if the time must state one */
+    ZonedDateTime read(Optional<ZoneId> defaultZone) {
+        Matcher parts = PARTS.matcher(place.text());
+        if (!parts.matches() || parts.group("time") == null) {
+            throw refused("'%s' has no time of day with a colon".formatted(place.text()));
+        }
+        LocalDate date = date(parts.group("date"));
+        LocalTime time = time(parts.group("time"));
+        String zone = parts.group("zone");
+        return date.atTime(time)
+                .atZone(
+                        zone.isEmpty()
+                                ? defaultZone.orElseThrow(
+                                        () -> refused("'%s' has no time zone".formatted(place.text())))
+                                : zone(zone));
+    }
+
+    private LocalDate date(String text) {
+        try {
+            return LocalDate.parse(text, DATE);
+        } catch (DateTimeException e) {
+            throw refused((text.matches("\\d{4}-\\d\\d?-\\d\\d?")
+                            ? "the date '%s' does not exist"
+                            : "the date '%s' is not in the form year-month-day")
+                    .formatted(text));
+        }
+    }
+
+    private LocalTime time(String text) {
+        try {
+            return LocalTime.parse(text, TIME).withSecond(0);
+        } catch (DateTimeException e) {
+            throw refused("the time '%s' is not one from 00:00 to 23:59".formatted(text));
+        }
+    }
+
+    private ZoneId zone(String text) {
+        try {
+            return ZoneId.of(ZoneId.getAvailableZoneIds().stream()
+                    .filter(text.replace(' ', '_')::equalsIgnoreCase)
+                    .findFirst()
+                    .orElse(text));
+        } catch (DateTimeException e) {
+            String lower = text.toLowerCase(Locale.ROOT);
+            String example = SUGGESTIONS.entrySet().stream()
+                    .filter(each -> lower.matches(each.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .or(() -> ZoneId.getAvailableZoneIds().stream()
+                            .filter(id -> id.toLowerCase(Locale.ROOT).endsWith("/" + lower.replaceFirst(".*/", "")))
+                            .sorted()
+                            .findFirst())
+                    .orElse("Europe/Berlin");
+            throw place.refused("the time zone '%s' is unknown; write a region with its city or an offset, such as %s"
+                    .formatted(text, example));
+        }
+    }
+
+    private IllegalArgumentException refused(String why) {
+        return place.refused(why + "; write it like 2027-03-08 23:59 Europe/Berlin");
+    }
+
+    private static DateTimeFormatter strict(String pattern) {
+        return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
+    }
+}

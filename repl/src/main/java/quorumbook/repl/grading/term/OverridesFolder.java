@@ -1,0 +1,86 @@
+package quorumbook.repl.grading.term;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.repl.grading.roster.People;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.term.OverridesFile.Line;
+
+/** The files of overrides in a grades folder: the teacher's, and one for each assistant, such as {@code overrides-kim.xlsx}. */
+record OverridesFolder(Path folder, Consumer<String> remarks) {
+    static final String SEEN = "overrides-seen.json";
+
+    /** Hidden files and Excel's lock files are nobody's. */
+    private static final Pattern NAME = Pattern.compile("(?![.~]).*override.*");
+
+    /** Those that cannot be read are here too, so that they are refused. */
+    private static final Pattern TABLE = Pattern.compile(".*\\.(csv|tsv|txt|xlsx|xlsm|xls|ods|numbers)");
+
+    /** By the person's key and the exercise. */
+    Map<List<String>, Line> read(People people, Collection<String> known, Rubric rubric) {
+        Map<List<String>, Line> lines = new LinkedHashMap<>();
+        for (Path file : files()) {
+            List<Line> own = new OverridesFile(file, people, known, rubric, remarks).read();
+            int before = lines.size();
+            own.forEach(
+                    line -> lines.merge(List.of(line.person().key(), line.exercise()), line, OverridesFolder::same));
+            if (!file.endsWith(Overrides.FILE)) {
+                remarks.accept("%s: %d of its %d lines count. The class report names the line of each override."
+                        .formatted(file, lines.size() - before, own.size()));
+            }
+        }
+        return lines;
+    }
+
+    private static Line same(Line earlier, Line later) {
+        if (!later.agreesWith(earlier)) {
+            throw new IllegalArgumentException("%s: %s decides %s of %s differently. Keep one of the two lines."
+                    .formatted(
+                            later.where(),
+                            earlier.where(),
+                            later.exercise(),
+                            later.person().name()));
+        }
+        return earlier;
+    }
+
+    /** The teacher's own file comes first. */
+    private List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        for (Path entry : entries()) {
+            String name = String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);
+            if (name.equals(SEEN) || !NAME.matcher(name).matches()) {
+                continue;
+            }
+            if (TABLE.matcher(name).matches()) {
+                files.add(entry.endsWith(Overrides.FILE) ? 0 : files.size(), entry);
+            } else {
+                remarks.accept("%s: this is not read. Overrides are .csv or .xlsx files in %s itself."
+                        .formatted(entry, folder));
+            }
+        }
+        return files;
+    }
+
+    private List<Path> entries() {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "Cannot read %s. Give --out a folder that you may read.".formatted(folder), e);
+        }
+    }
+}
