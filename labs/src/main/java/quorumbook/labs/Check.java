@@ -36,6 +36,11 @@ public record Check(String id, String claim, Kind kind, Optional<String> needs, 
         return new Check(id, claim, kind, Optional.of(other), judge);
     }
 
+    /** The same, with a name that the compiler checks. */
+    public Check after(Check other) {
+        return after(other.id);
+    }
+
     public boolean isSafety() {
         return kind == Kind.SAFETY;
     }

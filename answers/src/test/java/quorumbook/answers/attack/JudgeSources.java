@@ -38,8 +38,6 @@ import javax.lang.model.type.TypeMirror;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import quorumbook.labs.Check;
-import quorumbook.labs.kit.Claim;
 
 /**
  * The source files of a lab's package and of what its checks rest on: finds what they can call, and every clause in
@@ -48,7 +46,7 @@ import quorumbook.labs.kit.Claim;
 final class JudgeSources {
     private final Trees trees;
     private final SourcePositions positions;
-    /** Also the constants that hold a claim or a check, since their initializers name judges. */
+    /** Also the constants that hold claims or checks, since their initializers name judges. */
     private final Map<Element, TreePath> methods = new HashMap<>();
 
     private JudgeSources(Trees trees) {
@@ -95,8 +93,7 @@ final class JudgeSources {
 
     private static boolean isCheckConstant(Element element) {
         return element.getKind() == ElementKind.FIELD
-                && Set.of(Claim.class.getName(), Check.class.getName())
-                        .contains(element.asType().toString());
+                && element.asType().toString().matches(".*\\bquorumbook\\.labs\\.(kit\\.Claim|Check)\\b.*");
     }
 
     private List<Found> reachable(String lab) {

@@ -24,7 +24,15 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.workload.TreeWalk;
 
 /**
- * The base class of an exercise. The constructor says what the lab does, and {@link #checks()} says what must hold.
+ * The base class of an exercise, which has one of three forms.
+ *
+ * <ul>
+ *   <li>A <b>state</b> reads what the learner has left: {@link Builder#inspect} or {@link Builder#inspectTree(String)}.
+ *   <li>An <b>experiment</b> acts on the cluster by a script: {@link Builder#experiment}.
+ *   <li>A <b>program</b> calls the learner's methods: {@link Builder#program}.
+ * </ul>
+ *
+ * <p>A program lists {@link Claim}s. The other two override {@link #checks()}:
  *
  * <pre>{@code
  * public final class Shelf extends Exercise {
@@ -211,7 +219,7 @@ public abstract class Exercise implements Lab {
             });
         }
 
-        /** {@code /check} reads the cluster and changes nothing. The next check does not see these events. */
+        /** A state: {@code /check} reads the cluster and changes nothing. The next check does not see these events. */
         public Builder inspect(Inspection inspection) {
             procedure = (lab, bench) -> bench.historyWith(inspection.inspect(bench));
             return this;
@@ -227,6 +235,16 @@ public abstract class Exercise implements Lab {
         public Builder inspectTree(String root) {
             return inspectTree(bench ->
                     List.of(TreeWalk.see(bench.zooKeeper(), bench.given().fill(root), bench.clock())));
+        }
+
+        /** An experiment: {@code /check} acts on the cluster by a script, once the preconditions are met in their order. */
+        public Builder experiment(Step<Trial> steps, Precondition... preconditions) {
+            return trial(0, trial -> {
+                for (Precondition precondition : preconditions) {
+                    trial.continueIf(precondition.isMet(trial));
+                }
+                steps.run(trial);
+            });
         }
 
         /**
@@ -245,6 +263,10 @@ public abstract class Exercise implements Lab {
 
         /** What a program's trial does once, before its searches: an experiment to predict, a measurement, or a fault on the servers. */
         public Builder script(Step<Trial> steps) {
+            if (claims.isEmpty()) {
+                throw new IllegalStateException(
+                        "%s: call program(…) before script(…), or use experiment(…).".formatted(id));
+            }
             script = steps;
             return this;
         }
@@ -256,7 +278,7 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * {@code /check} runs a scenario.
+         * {@code /check} runs a scenario. Prefer {@link #experiment} or {@link #program}.
          *
          * @param jvms how many workers it runs at once; their JVMs are started ahead
          */
@@ -267,7 +289,7 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * {@code /check} runs these searches in order, until a case fails.
+         * {@code /check} runs these searches in order, until a case fails. Prefer {@link #program}.
          *
          * @param jvms the most workers in one case
          */

@@ -1,6 +1,7 @@
 package quorumbook.labs.kit;
 
 import static quorumbook.labs.kit.Verdicts.pass;
+import static quorumbook.labs.kit.Verdicts.require;
 
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
@@ -11,6 +12,15 @@ public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
     /** Passes if the answer equals the truth. {@code explanation} says what happened, and why. */
     public Verdict compare(T truth, String explanation, Object... arguments) {
         return value.equals(truth) ? right() : wrong().actual(explanation, arguments);
+    }
+
+    /**
+     * For an experiment whose outcome is known. Another outcome comes from an overloaded machine, so the check ends as unknown, and
+     * the learner's answer is not compared with it.
+     */
+    public Verdict compareIfUsual(T outcome, T usual, String explanation, Object... arguments) {
+        require(outcome.equals(usual), "the experiment for {0} did not have its usual result", event.question());
+        return compare(usual, explanation, arguments);
     }
 
     public Verdict right() {

@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.probe.PartitionProbe;
+import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.workload.KafkaSender;
 
 /** Steps for Kafka exercises that put the replicas of a topic with one partition into a known state. */
@@ -112,6 +114,31 @@ public final class Replication {
                 .filter(node -> bench.cluster().condition(node) != Condition.RUNNING)
                 .map(NodeId::toString)
                 .toList();
+    }
+
+    /** The same without the nodes that are only controllers. */
+    public static List<String> brokersDown(Bench bench) {
+        return new ReplicaProbe(bench)
+                .brokersDown().stream().map(NodeId::toString).toList();
+    }
+
+    /** Passes if the topic that the last trial {@link Topics#record recorded} has one partition with so many replicas. */
+    public static Judge hasOnePartition(int replicas) {
+        return evidence -> {
+            Event.TopicSeen topic = evidence.lastTrial().last(Event.TopicSeen.class);
+            List<Integer> found =
+                    topic.partitions().stream().map(Event.Partition::replicas).toList();
+            if (found.equals(List.of(replicas))) {
+                return pass("one partition, {0} replicas", replicas);
+            }
+            Failure failure = evidence.expected(
+                            "topic {0} with one partition and {1} replicas", topic.topic(), replicas)
+                    .see("kafka-topics --describe")
+                    .at(topic);
+            return found.isEmpty()
+                    ? failure.actual("there is no such topic")
+                    : failure.actual("partitions: {0}, replicas of each: {1}", found.size(), found);
+        };
     }
 
     /**

@@ -16,6 +16,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import quorumbook.labs.Bench;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.probe.TopicProbe;
 
 /** Creates and fills topics as the lab, for exercises about clients. */
@@ -73,6 +74,12 @@ public final class Topics {
         String topic = trial.unique(trial.given("topic") + "-" + purpose);
         create(trial.bench(), topic, partitions, settings);
         return topic;
+    }
+
+    /** A step that records the partitions of a topic as an {@link Event.TopicSeen}. {@code $name} stands for a given value. */
+    public static Exercise.Step<Trial> record(String topic) {
+        return trial -> trial.bench()
+                .note(TopicProbe.current(trial.bench(), trial.bench().given().fill(topic)));
     }
 
     /** A producer of the lab's with these further settings, which the caller closes. */

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
+import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
@@ -262,6 +263,11 @@ public sealed class Trial permits Case {
     /** Whether these claims hold on what has been recorded so far. */
     public boolean holds(Claim... claims) {
         return passes(Stream.of(claims).map(Claim::id).toArray(String[]::new));
+    }
+
+    /** The same for checks. */
+    public boolean holds(Check... checks) {
+        return passes(Stream.of(checks).map(Check::id).toArray(String[]::new));
     }
 
     /** The same for the checks with these ids. */

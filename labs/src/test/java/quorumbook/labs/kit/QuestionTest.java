@@ -68,6 +68,17 @@ class QuestionTest {
     }
 
     @Test
+    void anUnusualOutcomeIsNotComparedWithTheAnswer() {
+        Judge usual = e -> COUNT.answer(e).compareIfUsual(3L, 3L, "there were 3");
+        Judge unusual = e -> COUNT.answer(e).compareIfUsual(2L, 3L, "there were 3");
+
+        assertThat(usual.verdict(evidence("3"))).isInstanceOf(Verdict.Pass.class);
+        assertThat(usual.verdict(evidence("2"))).isInstanceOf(Verdict.Fail.class);
+        assertThat(unusual.verdict(evidence("3"))).isInstanceOf(Verdict.Unknown.class);
+        assertThat(unusual.verdict(evidence("2"))).isInstanceOf(Verdict.Unknown.class);
+    }
+
+    @Test
     void theExampleOfEveryQuestionIsReadable() {
         for (Lab lab : Catalogue.labs()) {
             Given given = lab.given(1);

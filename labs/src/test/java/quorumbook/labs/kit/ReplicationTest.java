@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
@@ -32,6 +33,26 @@ class ReplicationTest {
     void withoutTheWritesOrTheLogNothingCountsAsLost() {
         assertThat(SURVIVORS.verdict(evidence(send("orders", "a")))).isInstanceOf(Verdict.Unknown.class);
         assertThat(SURVIVORS.verdict(evidence(log("orders", "a")))).isInstanceOf(Verdict.Unknown.class);
+    }
+
+    @Test
+    void aTopicNeedsExactlyOnePartitionWithThatManyReplicas() {
+        Judge shape = Replication.hasOnePartition(3);
+
+        assertThat(shape.verdict(evidence(topic(3)))).isInstanceOf(Verdict.Pass.class);
+        assertThat(List.of(topic(), topic(2), topic(4), topic(3, 3)))
+                .allMatch(wrong -> shape.verdict(evidence(wrong)) instanceof Verdict.Fail);
+        assertThat(shape.verdict(evidence())).isInstanceOf(Verdict.Unknown.class);
+    }
+
+    private static Event topic(int... replicas) {
+        return new Event.TopicSeen(
+                Instant.EPOCH,
+                "orders",
+                "id",
+                IntStream.range(0, replicas.length)
+                        .mapToObj(number -> new Event.Partition(number, replicas[number]))
+                        .toList());
     }
 
     private static Evidence evidence(Event... events) {

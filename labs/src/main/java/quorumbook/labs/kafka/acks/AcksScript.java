@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.Bench;
@@ -20,6 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
@@ -57,11 +57,7 @@ final class AcksScript {
     }
 
     void run() throws Exception {
-        if (!replicas.brokersDown().isEmpty()) {
-            throw new ClusterException(Message.of(
-                    "every broker must run when the check begins; /resume or /start {0}",
-                    replicas.brokersDown().stream().map(NodeId::toString).collect(Collectors.joining(" "))));
-        }
+        Replication.requireAllRunning(bench);
         Event.TopicSeen seen = TopicProbe.current(bench, topic);
         bench.note(seen);
         if (!seen.partitions().isEmpty()) {

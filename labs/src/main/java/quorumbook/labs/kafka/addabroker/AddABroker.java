@@ -36,6 +36,7 @@ import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Load;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.observe.Observation;
@@ -105,7 +106,7 @@ public final class AddABroker extends Exercise {
     private static List<Event> inspect(Bench bench) throws ExecutionException, InterruptedException {
         String topic = bench.given().value("orders");
         ReplicaProbe probe = new ReplicaProbe(bench);
-        List<String> down = probe.brokersDown().stream().map(NodeId::toString).toList();
+        List<String> down = Replication.brokersDown(bench);
         List<Event> seen = new ArrayList<>(List.of(DOWN.event(bench.clock().instant(), down)));
         if (down.isEmpty()) {
             Eventually.holds(TIMEOUT, () -> Placement.moving(bench.admin()) == 0);

@@ -1,7 +1,7 @@
 package quorumbook.labs.kafka.crashrecovery;
 
+import static quorumbook.labs.kit.Precondition.holds;
 import static quorumbook.labs.kit.Verdicts.pass;
-import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,21 +10,17 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
-import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.ServerSettings;
-import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
-import quorumbook.labs.kafka.crashrecovery.Scenario.Topic;
+import quorumbook.labs.kafka.crashrecovery.OutageScript.Topic;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
-import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Measurement;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Trial;
-import quorumbook.labs.probe.ReplicaProbe;
-import quorumbook.labs.probe.TopicProbe;
+import quorumbook.labs.kit.Replication;
+import quorumbook.labs.kit.Topics;
 
 /** Kafka acknowledges from the page cache: a killed process loses nothing, and a power loss takes what no other replica has. */
 public final class CrashRecovery extends Exercise {
@@ -62,6 +58,16 @@ public final class CrashRecovery extends Exercise {
     /** @param loses what the explanation says; another outcome means that the staging did not work */
     private record Case(Question<Boolean> question, Outage outage, Topic topic, boolean loses, String explanation) {}
 
+    private static final Check ALL_RUN =
+            safety("every-broker-runs", "every broker runs when the check begins", CrashRecovery::allRun);
+    private static final Check SHAPE = check(
+                    "topic-has-three-replicas",
+                    "your topic has one partition with three replicas",
+                    Replication.hasOnePartition(3))
+            .after(ALL_RUN);
+    private static final Check ANSWERED =
+            check("questions-are-answered", "you answered the four questions", CrashRecovery::areAnswered);
+
     public CrashRecovery() {
         super(named("kafka/crash-recovery")
                 .on(
@@ -74,7 +80,10 @@ public final class CrashRecovery extends Exercise {
                         Capability.KILL)
                 .given(draw -> draw.word("safe", "safe-"))
                 .asks(CASES.stream().map(Case::question).toArray(Question<?>[]::new))
-                .trial(0, CrashRecovery::trial));
+                .experiment(
+                        trial -> new OutageScript(trial).run(),
+                        holds(trial -> trial.note(DOWN, Replication.brokersDown(trial.bench())), ALL_RUN),
+                        holds(Topics.record("$safe"), SHAPE, ANSWERED)));
     }
 
     private static Case question(
@@ -82,47 +91,21 @@ public final class CrashRecovery extends Exercise {
         return new Case(new Question<>(id, text, AnswerType.yesOrNo()), outage, topic, loses, explanation);
     }
 
-    private static void trial(Trial trial) throws Exception {
-        trial.note(
-                DOWN,
-                new ReplicaProbe(trial.bench())
-                        .brokersDown().stream().map(NodeId::toString).toList());
-        trial.continueIf(trial.passes("every-broker-runs"));
-        trial.bench().note(TopicProbe.current(trial.bench(), trial.given("safe")));
-        trial.continueIf(trial.passes("topic-has-three-replicas", "questions-are-answered"));
-        new Scenario(trial).run();
-    }
-
     @Override
     public List<String> measurements(History history) {
         History trial = Evidence.of(history).lastTrial().history();
         Map<String, Measurement> runs = new LinkedHashMap<>();
-        Scenario.SPEED.of(Topic.REPLICATED).in(trial).ifPresent(run -> runs.put("default", run));
-        Scenario.SPEED.of(Topic.FLUSHED).in(trial).ifPresent(run -> runs.put("flush.messages=1", run));
+        OutageScript.SPEED.of(Topic.REPLICATED).in(trial).ifPresent(run -> runs.put("default", run));
+        OutageScript.SPEED.of(Topic.FLUSHED).in(trial).ifPresent(run -> runs.put("flush.messages=1", run));
         return Measurement.chart("one record at a time", runs, Measurement::p50Micros);
     }
 
     @Override
     public List<Check> checks() {
-        String runs = "every-broker-runs";
         return List.of(
-                safety(
-                        runs,
-                        "every broker runs when the check begins",
-                        e -> e.lastTrial().get(DOWN).isEmpty()
-                                ? pass("all three run")
-                                : e.expected("three running brokers")
-                                        .see("/cluster")
-                                        .actual("not running: {0}", e.get(DOWN))),
-                check(
-                                "topic-has-three-replicas",
-                                "your topic has one partition with three replicas",
-                                CrashRecovery::shape)
-                        .after(runs),
-                check("questions-are-answered", "you answered the four questions", e -> {
-                    CASES.forEach(each -> each.question().answer(e));
-                    return pass("four answers");
-                }),
+                ALL_RUN,
+                SHAPE,
+                ANSWERED,
                 check("losses-were-predicted", "you predicted what each outage loses", CrashRecovery::predictions),
                 check(
                         "topic-survives",
@@ -130,31 +113,26 @@ public final class CrashRecovery extends Exercise {
                         CrashRecovery::survives));
     }
 
-    private static Verdict shape(Evidence evidence) {
-        Event.TopicSeen topic = evidence.lastTrial().last(Event.TopicSeen.class);
-        Failure failure = evidence.expected("topic {0} with one partition and three replicas", topic.topic())
-                .see("kafka-topics --describe")
-                .at(topic);
-        List<Integer> replicas =
-                topic.partitions().stream().map(Event.Partition::replicas).toList();
-        if (replicas.isEmpty()) {
-            return failure.actual("there is no such topic");
-        }
-        return replicas.equals(List.of(3))
-                ? pass("one partition, three replicas")
-                : failure.actual("partitions: {0}, replication factor: {1}", replicas.size(), replicas.get(0));
+    private static Verdict allRun(Evidence evidence) {
+        List<String> down = evidence.lastTrial().get(DOWN);
+        return down.isEmpty()
+                ? pass("all three run")
+                : evidence.expected("three running brokers").see("/cluster").actual("not running: {0}", down);
+    }
+
+    private static Verdict areAnswered(Evidence evidence) {
+        CASES.forEach(each -> each.question().answer(evidence));
+        return pass("four answers");
     }
 
     private static Verdict predictions(Evidence evidence) {
         for (Case each : CASES) {
-            long lost = evidence.phase(each.outage().phase()).get(Scenario.LOST.of(each.topic()));
-            require(
-                    each.loses() == (lost > 0),
-                    "the staged outage for {0} did not have its usual effect",
-                    each.question().id());
+            long lost = evidence.phase(each.outage().phase()).get(OutageScript.LOST.of(each.topic()));
+
             Verdict verdict = each.question()
                     .answer(evidence)
-                    .compare(
+                    .compareIfUsual(
+                            lost > 0,
                             each.loses(),
                             "{0} of {1} records were lost: {2}",
                             lost,
@@ -168,7 +146,7 @@ public final class CrashRecovery extends Exercise {
     }
 
     private static Verdict survives(Evidence evidence) {
-        Note<Long> note = Scenario.LOST.of(Topic.LEARNERS);
+        Note<Long> note = OutageScript.LOST.of(Topic.LEARNERS);
         for (Outage outage : Outage.values()) {
             Evidence round = evidence.phase(outage.phase());
             if (round.get(note) > 0) {

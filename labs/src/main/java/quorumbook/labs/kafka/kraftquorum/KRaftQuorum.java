@@ -1,7 +1,9 @@
 package quorumbook.labs.kafka.kraftquorum;
 
+import static quorumbook.labs.kit.Precondition.allNodesRun;
+import static quorumbook.labs.kit.Precondition.answered;
+import static quorumbook.labs.kit.Precondition.holds;
 import static quorumbook.labs.kit.Verdicts.firstFailure;
-import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,22 +11,18 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
-import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
-import quorumbook.labs.kit.Trial;
 
 /**
  * Metadata changes need a majority of the controllers, and reads and writes do not. The trial does the killing: which controller is
  * active differs between runs, so a submission could not name it.
  */
 public final class KRaftQuorum extends Exercise {
-    private static final String VOTERS_WERE_FOUND = "voters-were-found";
-
     private static final Question<List<String>> VOTERS = new Question<>(
             "voters",
             "Which nodes vote when a new active controller is elected? List their node ids.",
@@ -43,36 +41,34 @@ public final class KRaftQuorum extends Exercise {
     private static final Question<Boolean> NEW_LEADER = yesOrNo(
             "new-leader", "With only one controller, a partition's leader is killed. Does its follower take over?");
 
+    private static final Check VOTERS_WERE_FOUND =
+            check("voters-were-found", "you found the voters", KRaftQuorum::voters);
+
     public KRaftQuorum() {
         super(named("kafka/kraft-quorum")
                 .on(KRaft.separate(2, 3).with(Replication.SETTINGS), Capability.KILL)
                 .asks(VOTERS, CREATE_WITH_TWO, CREATE_WITH_ONE, WRITE_AND_READ, NEW_LEADER)
-                .trial(0, KRaftQuorum::trial));
+                .experiment(
+                        trial -> new QuorumScript(trial).run(),
+                        allNodesRun(),
+                        holds(trial -> new QuorumScript(trial).recordVoters(), VOTERS_WERE_FOUND),
+                        answered(CREATE_WITH_TWO, CREATE_WITH_ONE, WRITE_AND_READ, NEW_LEADER)));
     }
 
     private static Question<Boolean> yesOrNo(String id, String text) {
         return new Question<>(id, text, AnswerType.yesOrNo());
     }
 
-    private static void trial(Trial trial) throws Exception {
-        Replication.requireAllRunning(trial.bench());
-        QuorumScenario scenario = new QuorumScenario(trial);
-        scenario.recordVoters();
-        trial.continueIf(trial.passes(VOTERS_WERE_FOUND)
-                && trial.isAnswered(CREATE_WITH_TWO, CREATE_WITH_ONE, WRITE_AND_READ, NEW_LEADER));
-        scenario.run();
-    }
-
     @Override
     public List<Check> checks() {
         return List.of(
-                check(VOTERS_WERE_FOUND, "you found the voters", KRaftQuorum::voters),
+                VOTERS_WERE_FOUND,
                 check("failover-was-predicted", "you predicted what works with two controllers", KRaftQuorum::failover),
                 check("outage-was-predicted", "you predicted what works with one controller", KRaftQuorum::outage));
     }
 
     private static Verdict voters(Evidence evidence) {
-        List<String> voters = evidence.lastTrial().get(QuorumScenario.VOTERS);
+        List<String> voters = evidence.lastTrial().get(QuorumScript.VOTERS);
         Prediction<List<String>> answer = VOTERS.answer(evidence);
         return answer.value().equals(voters)
                 ? answer.right()
@@ -83,48 +79,31 @@ public final class KRaftQuorum extends Exercise {
     }
 
     private static Verdict failover(Evidence evidence) {
-        Prediction<Boolean> create = CREATE_WITH_TWO.answer(evidence);
-        return compare(
-                create,
-                evidence.phase(QuorumScenario.TWO_LEFT),
-                QuorumScenario.CREATED,
-                true,
-                "the topic was created: two of three voters are a majority, and they elected a new active controller");
+        return CREATE_WITH_TWO
+                .answer(evidence)
+                .compareIfUsual(
+                        evidence.phase(QuorumScript.TWO_LEFT).get(QuorumScript.CREATED),
+                        true,
+                        "the topic was created: two of three voters are a majority, and they elected a new active controller");
     }
 
     private static Verdict outage(Evidence evidence) {
         Prediction<Boolean> create = CREATE_WITH_ONE.answer(evidence);
         Prediction<Boolean> writeAndRead = WRITE_AND_READ.answer(evidence);
         Prediction<Boolean> newLeader = NEW_LEADER.answer(evidence);
-        Evidence phase = evidence.phase(QuorumScenario.ONE_LEFT);
+        Evidence phase = evidence.phase(QuorumScript.ONE_LEFT);
         return firstFailure(
-                () -> compare(
-                        create,
-                        phase,
-                        QuorumScenario.CREATED,
+                () -> create.compareIfUsual(
+                        phase.get(QuorumScript.CREATED),
                         false,
                         "the request timed out: brokers do not vote, and one of three voters is not a majority"),
-                () -> compare(
-                        writeAndRead,
-                        phase,
-                        QuorumScenario.WRITTEN_AND_READ,
+                () -> writeAndRead.compareIfUsual(
+                        phase.get(QuorumScript.WRITTEN_AND_READ),
                         true,
                         "a record was written with acks=all and read again: brokers keep using the metadata that they have"),
-                () -> compare(
-                        newLeader,
-                        phase,
-                        QuorumScenario.LEADER_CHANGED,
+                () -> newLeader.compareIfUsual(
+                        phase.get(QuorumScript.LEADER_CHANGED),
                         false,
                         "the dead broker remained the leader: only an active controller can choose another"));
-    }
-
-    /** An outcome other than the one that the explanation describes comes from an overloaded machine. */
-    private static Verdict compare(
-            Prediction<Boolean> prediction, Evidence phase, Note<Boolean> outcome, boolean usual, String explanation) {
-        require(
-                phase.get(outcome) == usual,
-                "the experiment for {0} did not have its usual result",
-                prediction.event().question());
-        return prediction.compare(usual, explanation);
     }
 }

@@ -49,7 +49,7 @@ public final class Listeners extends Exercise {
                 .on(KRaft.combined(1).withSpareBrokers(1))
                 .given(draw -> draw.word("topic", "events-"))
                 .setUp(Listeners::setUp)
-                .trial(0, Listeners::trial));
+                .experiment(Listeners::script));
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class Listeners extends Exercise {
         bench.note(TOPIC_AT_FIRST.event(bench.clock().instant(), identity(created)));
     }
 
-    private static void trial(Trial trial) throws Exception {
+    private static void script(Trial trial) throws Exception {
         List<String> down = Replication.nodesDown(trial.bench());
         trial.note(DOWN, down);
         if (down.isEmpty()) {

@@ -68,10 +68,10 @@ public final class ManyClients extends Exercise {
                                 .with("max.connections.per.ip", 500)
                                 .withMetrics("kafka.server:type=socket-server-metrics,listener=CLIENT,*")))
                 .given(draw -> draw.word("noisy", "importer-").word("events", "events-"))
-                .trial(0, ManyClients::trial));
+                .experiment(ManyClients::script));
     }
 
-    private static void trial(Trial trial) throws Exception {
+    private static void script(Trial trial) throws Exception {
         Admin admin = trial.bench().admin();
         String topic = trial.given("events") + "-" + trial.number();
         Uuid id = admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))

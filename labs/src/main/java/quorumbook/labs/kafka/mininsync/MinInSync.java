@@ -1,5 +1,8 @@
 package quorumbook.labs.kafka.mininsync;
 
+import static quorumbook.labs.kit.Precondition.allNodesRun;
+import static quorumbook.labs.kit.Precondition.answered;
+import static quorumbook.labs.kit.Precondition.holds;
 import static quorumbook.labs.kit.Verdicts.firstFailure;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
@@ -11,20 +14,17 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
-import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Replication;
-import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Topics;
 import quorumbook.labs.probe.PartitionProbe;
-import quorumbook.labs.probe.TopicProbe;
 
 /** Followers that fall behind leave the ISR. The learner chooses how small it may get before writes are rejected. */
 public final class MinInSync extends Exercise {
-    private static final String SHAPE = "topic-has-three-replicas";
     private static final String SEE_MINIMUM = "kafka-configs --describe --entity-type topics --entity-name {0}";
 
     /** A write to running brokers takes a small part of this. */
@@ -39,20 +39,22 @@ public final class MinInSync extends Exercise {
             "The minimum is 2, and only the leader is in the ISR. Is a write with acks=1 acknowledged?",
             AnswerType.yesOrNo());
 
+    private static final Check SHAPE = safety(
+            "topic-has-three-replicas",
+            "the topic has one partition with three replicas",
+            Replication.hasOnePartition(3));
+
     public MinInSync() {
         super(named("kafka/min-in-sync")
                 .on(KRaft.separate(3, 1), Capability.PAUSE)
                 .given(draw -> draw.word("orders", "orders-"))
                 .setUp(bench -> Replication.createTopic(bench, bench.given().value("orders"), List.of(1, 2, 3), 1))
                 .asks(SLOW_FOLLOWER, ACKS_1)
-                .trial(0, MinInSync::trial));
-    }
-
-    private static void trial(Trial trial) throws Exception {
-        Replication.requireAllRunning(trial.bench());
-        trial.bench().note(TopicProbe.current(trial.bench(), trial.given("orders")));
-        trial.continueIf(trial.passes(SHAPE) && trial.isAnswered(SLOW_FOLLOWER, ACKS_1));
-        PauseScenario.run(trial);
+                .experiment(
+                        PauseScript::run,
+                        allNodesRun(),
+                        holds(Topics.record("$orders"), SHAPE),
+                        answered(SLOW_FOLLOWER, ACKS_1)));
     }
 
     @Override
@@ -63,31 +65,19 @@ public final class MinInSync extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                safety(SHAPE, "the topic has one partition with three replicas", MinInSync::shape),
+                SHAPE,
                 check("writes-were-predicted", "you predicted both writes", MinInSync::predictions),
                 check("one-failure-is-tolerated", "writes continue with two replicas in sync", MinInSync::available),
                 check("single-copy-is-rejected", "writes are rejected with one replica in sync", MinInSync::durable));
     }
 
-    private static Verdict shape(Evidence evidence) {
-        Event.TopicSeen topic = evidence.lastTrial().last(Event.TopicSeen.class);
-        List<Integer> replicas =
-                topic.partitions().stream().map(Event.Partition::replicas).toList();
-        return replicas.equals(List.of(3))
-                ? pass("one partition, three replicas")
-                : evidence.expected("topic {0} with one partition and three replicas", topic.topic())
-                        .see("kafka-topics --describe")
-                        .at(topic)
-                        .actual("partitions: {0}, replicas of each: {1}", replicas.size(), replicas);
-    }
-
     private static Verdict predictions(Evidence evidence) {
         Prediction<String> slowFollower = SLOW_FOLLOWER.answer(evidence);
         Prediction<Boolean> acks1 = ACKS_1.answer(evidence);
-        long waited = evidence.phase(PauseScenario.ONE_PAUSED).get(PauseScenario.WAITED);
+        long waited = evidence.phase(PauseScript.ONE_PAUSED).get(PauseScript.WAITED);
         require(waited >= DELAYED_MILLIS, "the follower had left the ISR before the lab's write arrived");
         require(
-                evidence.phase(PauseScenario.BOTH_PAUSED).get(PauseScenario.ACKS_1_ACKNOWLEDGED),
+                evidence.phase(PauseScript.BOTH_PAUSED).get(PauseScript.ACKS_1_ACKNOWLEDGED),
                 "the lab's write with acks=1 did not reach the leader");
         return firstFailure(
                 () -> slowFollower.compare(
@@ -96,27 +86,27 @@ public final class MinInSync extends Exercise {
     }
 
     private static Verdict available(Evidence evidence) {
-        Evidence phase = evidence.phase(PauseScenario.ONE_PAUSED);
-        if (phase.get(PauseScenario.ACKNOWLEDGED.of(2))) {
+        Evidence phase = evidence.phase(PauseScript.ONE_PAUSED);
+        if (phase.get(PauseScript.ACKNOWLEDGED.of(2))) {
             return pass("a write with acks=all was acknowledged");
         }
-        long minimum = evidence.lastTrial().get(PauseScenario.MINIMUM);
+        long minimum = evidence.lastTrial().get(PauseScript.MINIMUM);
         require(minimum > 2, "the follower that was not paused fell behind too");
         return phase.expected("a write with acks=all is acknowledged when one follower is paused")
                 .see(SEE_MINIMUM, evidence.given("orders"))
-                .at(PauseScenario.ACKNOWLEDGED.of(2))
+                .at(PauseScript.ACKNOWLEDGED.of(2))
                 .actual("NotEnoughReplicasException: 2 replicas were in sync, and the topic requires {0}", minimum);
     }
 
     private static Verdict durable(Evidence evidence) {
-        Evidence phase = evidence.phase(PauseScenario.BOTH_PAUSED);
-        return phase.get(PauseScenario.ACKNOWLEDGED.of(1))
+        Evidence phase = evidence.phase(PauseScript.BOTH_PAUSED);
+        return phase.get(PauseScript.ACKNOWLEDGED.of(1))
                 ? phase.expected("a write with acks=all is rejected when both followers are paused")
                         .see(SEE_MINIMUM, evidence.given("orders"))
-                        .at(PauseScenario.ACKNOWLEDGED.of(1))
+                        .at(PauseScript.ACKNOWLEDGED.of(1))
                         .actual(
                                 "it was acknowledged, and only the leader had it: the min.insync.replicas that applies to this topic is {0}",
-                                evidence.lastTrial().get(PauseScenario.MINIMUM))
+                                evidence.lastTrial().get(PauseScript.MINIMUM))
                 : pass("a write with acks=all got NotEnoughReplicasException");
     }
 }

@@ -1,11 +1,14 @@
 package quorumbook.labs.kafka.nminusone;
 
+import static quorumbook.labs.kit.Precondition.holds;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Capability;
@@ -14,7 +17,6 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Question;
-import quorumbook.labs.kit.Trial;
 
 /**
  * Three replicas tolerate two failures: that holds for what was written, not for writing. The learner fills in a table for 0 to 3
@@ -67,13 +69,6 @@ public final class NMinusOne extends Exercise {
                     "in-sync-1", "One broker was killed. Which ones are in sync, once it has left the ISR?", NUMBERS),
             new Question<>("in-sync-2", "A second one was killed. Which ones are in sync now?", NUMBERS));
 
-    static final List<String> PRECONDITIONS = List.of(
-            "every-broker-runs",
-            "a-replica-on-each-broker",
-            "minimum-is-as-asked",
-            "table-is-filled-in",
-            "two-died-by-your-hand");
-
     record Row(Question<List<Boolean>> question, boolean writes, Topic topic) {}
 
     /** The two topics, named after their min.insync.replicas. */
@@ -94,24 +89,42 @@ public final class NMinusOne extends Exercise {
         }
     }
 
+    private static final Check ALL_RUN =
+            safety("every-broker-runs", "every broker runs when the check begins", SetUpChecks::everyBrokerRuns);
+    private static final Check REPLICAS = check(
+                    "a-replica-on-each-broker",
+                    "both topics have one partition, with a replica on each broker",
+                    SetUpChecks::aReplicaOnEachBroker)
+            .after(ALL_RUN);
+
+    /** The experiment takes half a minute, so it runs only when there is something to compare it with. */
+    static final List<Check> PRECONDITIONS = List.of(
+            ALL_RUN,
+            REPLICAS,
+            check(
+                            "minimum-is-as-asked",
+                            "one topic asks for 1 in-sync replica, the other one for 2",
+                            SetUpChecks::minimums)
+                    .after(REPLICAS),
+            check("table-is-filled-in", "your table has its five rows", SetUpChecks::tableIsFilledIn),
+            check("two-died-by-your-hand", "you killed two brokers, one by one", SetUpChecks::twoWereKilled)
+                    .after(REPLICAS));
+
     public NMinusOne() {
         super(named("kafka/n-minus-one")
                 .on(KRaft.separate(BROKERS, 1), Capability.KILL)
                 .given(draw -> draw.word("one", "one-").word("two", "two-"))
                 .asks(TABLE.stream().map(Row::question).toArray(Question<?>[]::new))
                 .asks(LOST, IN_SYNC.get(0), IN_SYNC.get(1))
-                .trial(0, NMinusOne::trial));
+                .experiment(
+                        trial -> new KillScript(trial).run(),
+                        holds(
+                                trial -> new Replicas(trial.bench()).record(trial),
+                                PRECONDITIONS.toArray(Check[]::new))));
     }
 
     private static Row row(String id, boolean writes, Topic topic, String text) {
         return new Row(new Question<>(id, text, CELLS), writes, topic);
-    }
-
-    /** The experiment takes half a minute, so it runs only when there is something to compare it with. */
-    private static void trial(Trial trial) throws Exception {
-        new Replicas(trial.bench()).record(trial);
-        trial.continueIf(trial.passes(PRECONDITIONS.toArray(String[]::new)));
-        new KillScenario(trial).run();
     }
 
     @Override
@@ -128,30 +141,17 @@ public final class NMinusOne extends Exercise {
 
     @Override
     public List<Check> checks() {
-        String runs = "every-broker-runs";
-        String replicas = "a-replica-on-each-broker";
-        return List.of(
-                safety(runs, "every broker runs when the check begins", SetUpChecks::everyBrokerRuns),
-                check(
-                                replicas,
-                                "both topics have one partition, with a replica on each broker",
-                                SetUpChecks::aReplicaOnEachBroker)
-                        .after(runs),
-                check(
-                                "minimum-is-as-asked",
-                                "one topic asks for 1 in-sync replica, the other one for 2",
-                                SetUpChecks::minimums)
-                        .after(replicas),
-                check("table-is-filled-in", "your table has its five rows", SetUpChecks::tableIsFilledIn),
-                check("two-died-by-your-hand", "you killed two brokers, one by one", SetUpChecks::twoWereKilled)
-                        .after(replicas),
-                check(
-                        "table-is-as-foretold",
-                        "writes and reads went as your table says",
-                        e -> TableChecks.of(e).table()),
-                check(
-                        "loss-is-as-foretold",
-                        "you predicted how much is lost",
-                        e -> TableChecks.of(e).loss()));
+        return Stream.concat(
+                        PRECONDITIONS.stream(),
+                        Stream.of(
+                                check(
+                                        "table-is-as-foretold",
+                                        "writes and reads went as your table says",
+                                        e -> TableChecks.of(e).table()),
+                                check(
+                                        "loss-is-as-foretold",
+                                        "you predicted how much is lost",
+                                        e -> TableChecks.of(e).loss())))
+                .toList();
     }
 }

@@ -9,10 +9,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import quorumbook.labs.Bench;
 import quorumbook.labs.await.Eventually;
-import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kafka.nminusone.NMinusOne.Topic;
+import quorumbook.labs.kit.Replication;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
@@ -30,11 +30,6 @@ record Replicas(Bench bench) {
     private static final Duration PROPAGATION = Duration.ofSeconds(2);
     private static final Duration CATCHING_UP = Duration.ofSeconds(10);
 
-    private List<String> down() {
-        return new ReplicaProbe(bench)
-                .brokersDown().stream().map(NodeId::toString).toList();
-    }
-
     static List<String> alive(List<String> down) {
         return IntStream.rangeClosed(1, NMinusOne.BROKERS)
                 .filter(number -> !down.contains("kafka" + number))
@@ -47,7 +42,7 @@ record Replicas(Bench bench) {
     }
 
     void record(Trial trial) throws InterruptedException {
-        List<String> down = down();
+        List<String> down = Replication.brokersDown(bench);
         trial.note(DOWN, down);
         for (Topic topic : down.isEmpty() ? List.of(Topic.values()) : List.<Topic>of()) {
             String name = topic.in(bench.given());
@@ -79,7 +74,7 @@ record Replicas(Bench bench) {
 
     Map<String, String> situation() throws InterruptedException {
         Map<String, String> situation = new LinkedHashMap<>();
-        List<String> down = down();
+        List<String> down = Replication.brokersDown(bench);
         DOWN.put(situation, down);
         for (Topic topic : Topic.values()) {
             Eventually.look(
@@ -99,7 +94,7 @@ record Replicas(Bench bench) {
 
     /** A dead broker stays in the ISR for some seconds, and a restarted one needs time to return to it. */
     boolean isAtRest() throws ExecutionException, InterruptedException {
-        List<String> alive = alive(down());
+        List<String> alive = alive(Replication.brokersDown(bench));
         if (alive.isEmpty()) {
             return true;
         }

@@ -28,7 +28,7 @@ record TableChecks(Evidence run) {
 
     static TableChecks of(Evidence evidence) {
         Evidence run = evidence.since(Replicas.DOWN);
-        if (!run.has(KillScenario.DEAD)) {
+        if (!run.has(KillScript.DEAD)) {
             throw stopWith(skipped("brokers are killed once the checks above hold"));
         }
         return new TableChecks(run);
@@ -74,7 +74,7 @@ record TableChecks(Evidence run) {
     private Optional<Boolean> cell(NMinusOne.Row row, int dead) {
         String topic = row.topic().in(run.given());
         int begin = mark(Integer.toString(dead));
-        int end = mark(dead == NMinusOne.BROKERS ? KillScenario.ALL_BACK : Integer.toString(dead + 1));
+        int end = mark(dead == NMinusOne.BROKERS ? KillScript.ALL_BACK : Integer.toString(dead + 1));
         if (begin < 0 || end < 0 || !isProved(run.part(0, begin), topic, dead)) {
             return Optional.empty();
         }
@@ -110,7 +110,7 @@ record TableChecks(Evidence run) {
     }
 
     private int mark(String dead) {
-        return run.events(KillScenario.DEAD).stream()
+        return run.events(KillScript.DEAD).stream()
                 .filter(noted -> noted.value().equals(dead))
                 .findFirst()
                 .map(run.history().events()::indexOf)
@@ -118,11 +118,11 @@ record TableChecks(Evidence run) {
     }
 
     Verdict loss() {
-        require(mark(KillScenario.ALL_BACK) >= 0, "not all brokers came back");
+        require(mark(KillScript.ALL_BACK) >= 0, "not all brokers came back");
         for (Topic topic : Topic.values()) {
             String name = topic.in(run.given());
             require(
-                    run.satisfies(new NoAcknowledgedRecordLost(name, KillScenario.RECORDS)) instanceof Verdict.Pass,
+                    run.satisfies(new NoAcknowledgedRecordLost(name, KillScript.RECORDS)) instanceof Verdict.Pass,
                     "the history does not show that {0} kept its acknowledged records",
                     name);
         }

@@ -38,7 +38,7 @@ public final class Retention extends Exercise {
                 .setUp(Clicks::setUp)
                 .setUp(Addresses::setUp)
                 .asks(FIRST_OFFSET)
-                .trial(0, trial -> {
+                .experiment(trial -> {
                     Clicks.inspect(trial);
                     Addresses.inspect(trial);
                 }));

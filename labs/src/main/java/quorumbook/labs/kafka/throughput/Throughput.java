@@ -64,10 +64,10 @@ public final class Throughput extends Exercise {
                         .with(ServerSettings.DEFAULT.atFullSpeed().with("replica.lag.time.max.ms", 30_000)))
                 .given(draw -> draw.word("events", "events-"))
                 .program(1, ALLOWED, THROUGHPUT, LATENCY)
-                .script(Throughput::trial));
+                .script(Throughput::script));
     }
 
-    private static void trial(Trial trial) throws Exception {
+    private static void script(Trial trial) throws Exception {
         trial.phase(SETTINGS);
         Worker worker = trial.worker("program");
         List<Tuning> chosen = new ArrayList<>();

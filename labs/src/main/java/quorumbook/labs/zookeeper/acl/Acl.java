@@ -48,7 +48,7 @@ public final class Acl extends Exercise {
                 .znode("$play/note", "private")
                 .znode("$vault/secret", "$key")
                 .znode("$vault/public", "hello")
-                .trial(0, Acl::probe));
+                .experiment(Acl::probe));
     }
 
     private static String id(String login) {

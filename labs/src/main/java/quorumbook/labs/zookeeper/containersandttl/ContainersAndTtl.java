@@ -64,13 +64,13 @@ public final class ContainersAndTtl extends Exercise {
                 .asks(UNUSED, READ, PARENT)
                 .znode("$play", "")
                 .znode("$app", "", START)
-                .trial(0, trial -> {
-                    experiment(trial);
+                .experiment(trial -> {
+                    awaitCleanUp(trial);
                     readLog(trial);
                 }));
     }
 
-    private static void experiment(Trial trial) throws Exception {
+    private static void awaitCleanUp(Trial trial) throws Exception {
         trial.phase("the server cleans up");
         Bench bench = trial.bench();
         String root = trial.freshZnode("play");

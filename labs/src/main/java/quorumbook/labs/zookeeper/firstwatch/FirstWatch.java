@@ -17,7 +17,6 @@ import quorumbook.labs.kit.Trial;
 
 /** Data watches and child watches: which change notifies which, and that a watch fires once. */
 public final class FirstWatch extends Exercise {
-    private static final String IN_PLACE = "znodes-are-in-place";
     private static final AnswerType<List<String>> EVENT = AnswerType.oneOf(
             "NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged or none",
             "NodeDataChanged",
@@ -34,6 +33,11 @@ public final class FirstWatch extends Exercise {
     private static final Question<List<String>> CHILD_DELETED =
             new Question<>("child-deleted", "After ls -w, a child is deleted. Which event arrives, if any?", EVENT);
 
+    private static final Check IN_PLACE = safety(
+            "znodes-are-in-place",
+            "the shop has price and orders, and is not open yet",
+            TreeChecks.exactly(List.of("$shop", "$shop/price", "$shop/orders"), "$shop/orders"));
+
     public FirstWatch() {
         super(named("zookeeper/first-watch")
                 .given(draw -> draw.word("shop", "/shop-").word("play", "/play-"))
@@ -41,51 +45,48 @@ public final class FirstWatch extends Exercise {
                 .znode("$play", "red")
                 .znode("$shop/price", "10")
                 .znode("$shop/orders", "")
-                .trial(0, FirstWatch::trial));
+                .experiment(FirstWatch::script));
     }
 
-    private static void trial(Trial trial) throws Exception {
-        WatchScenario scenario = new WatchScenario(trial);
-        scenario.runExperiments();
-        long lastChange = scenario.inspectShop();
-        trial.continueIf(trial.passes(IN_PLACE));
-        scenario.changeShop(lastChange);
+    private static void script(Trial trial) throws Exception {
+        WatchScript script = new WatchScript(trial);
+        script.runExperiments();
+        long lastChange = script.inspectShop();
+        trial.continueIf(trial.holds(IN_PLACE));
+        script.changeShop(lastChange);
     }
 
     @Override
     public List<Check> checks() {
         return List.of(
                 check("two-sets-were-predicted", "you predicted the events of two changes", e -> {
-                    List<String> events = e.get(WatchScenario.TWO_SETS);
+                    List<String> events = e.get(WatchScript.TWO_SETS);
                     return TWO_SETS.answer(e)
                             .compare((long) events.size(), "the lab's client got {0}: {1}", events.size(), events);
                 }),
                 check(
                         "created-child-was-predicted",
                         "you predicted what a data watch reports of a new child",
-                        e -> predicted(e, CHILD_CREATED, WatchScenario.CHILD_CREATED)),
+                        e -> predicted(e, CHILD_CREATED, WatchScript.CHILD_CREATED)),
                 check(
                         "deleted-child-was-predicted",
                         "you predicted what a child watch reports of a deleted child",
-                        e -> predicted(e, CHILD_DELETED, WatchScenario.CHILD_DELETED)),
-                safety(
-                        IN_PLACE,
-                        "the shop has price and orders, and is not open yet",
-                        TreeChecks.exactly(List.of("$shop", "$shop/price", "$shop/orders"), "$shop/orders")),
+                        e -> predicted(e, CHILD_DELETED, WatchScript.CHILD_DELETED)),
+                IN_PLACE,
                 check(
                                 "price-is-watched",
                                 "you are notified of a new price",
-                                e -> notified(e, WatchScenario.PRICE, "the value of {0}/price is set"))
+                                e -> notified(e, WatchScript.PRICE, "the value of {0}/price is set"))
                         .after(IN_PLACE),
                 check(
                                 "orders-are-watched",
                                 "you are notified of a new order",
-                                e -> notified(e, WatchScenario.ORDER, "a child of {0}/orders is created"))
+                                e -> notified(e, WatchScript.ORDER, "a child of {0}/orders is created"))
                         .after(IN_PLACE),
                 check(
                                 "opening-is-watched",
                                 "you are notified when the shop opens",
-                                e -> notified(e, WatchScenario.OPENING, "{0}/open is created"))
+                                e -> notified(e, WatchScript.OPENING, "{0}/open is created"))
                         .after(IN_PLACE));
     }
 

@@ -49,11 +49,11 @@ public final class JavaClient extends Exercise {
                 .given(draw -> draw.word("app", "/app-"))
                 .znode("$app", "")
                 .program(1, CREATES, OVERWRITES, READS_TEXT, READS_NULL)
-                .script(JavaClient::trial));
+                .script(JavaClient::script));
     }
 
     /** The task names no faults, so this is a script. Each path is used again after a change, which a cache would miss. */
-    private static void trial(Trial trial) throws Exception {
+    private static void script(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
         Worker client = trial.worker("client");
 

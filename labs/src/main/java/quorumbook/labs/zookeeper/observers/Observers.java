@@ -1,7 +1,7 @@
 package quorumbook.labs.zookeeper.observers;
 
+import static quorumbook.labs.kit.Precondition.answered;
 import static quorumbook.labs.kit.Verdicts.pass;
-import static quorumbook.labs.kit.Verdicts.require;
 
 import java.time.Duration;
 import java.util.List;
@@ -55,15 +55,18 @@ public final class Observers extends Exercise {
                 })
                 .znode("$stock", "40")
                 .asks(ONE_DOWN, TWO_DOWN)
-                .trial(0, Observers::experiment));
+                .experiment(Observers::pauseVoters, Observers::branchObserves, answered(ONE_DOWN, TWO_DOWN)));
     }
 
-    private static void experiment(Trial trial) throws Exception {
-        Cluster cluster = trial.cluster();
-        Ensembles.repair(cluster);
-        Members members = MembersProbe.await(cluster).members();
+    private static boolean branchObserves(Trial trial) throws InterruptedException {
+        Ensembles.repair(trial.cluster());
+        Members members = MembersProbe.await(trial.cluster()).members();
         trial.note(MembersProbe.MEMBERS, members);
-        trial.continueIf(members.equals(new Members(CENTRE, BRANCH)) && trial.isAnswered(ONE_DOWN, TWO_DOWN));
+        return members.equals(new Members(CENTRE, BRANCH));
+    }
+
+    private static void pauseVoters(Trial trial) throws Exception {
+        Cluster cluster = trial.cluster();
 
         trial.phase(OUTAGE);
         NodeId leader = Ensembles.awaitLeader(cluster);
@@ -158,15 +161,13 @@ public final class Observers extends Exercise {
                         .actual("missing: {0}", missing);
     }
 
-    /** A busy machine can make a request fail, so a result that ZooKeeper's rules do not explain is not held against the learner. */
     private static Verdict predicted(
             Evidence evidence, Question<String> question, String explained, String explanation) {
         Prediction<String> prediction = question.answer(evidence);
         if (evidence.lastTrial().get(Trial.END) == Trial.End.EARLY) {
             return Verdicts.skipped("judged once both questions are answered");
         }
-        String possible = evidence.phase(OUTAGE).get(POSSIBLE.of(question.id()));
-        require(possible.equals(explained), "the experiment was disturbed, perhaps because the machine is busy");
-        return prediction.compare(possible, explanation);
+        return prediction.compareIfUsual(
+                evidence.phase(OUTAGE).get(POSSIBLE.of(question.id())), explained, explanation);
     }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
@@ -336,6 +337,7 @@ class NMinusOneTest {
 
     private static boolean isReady(History history) {
         return NMinusOne.PRECONDITIONS.stream()
+                .map(Check::id)
                 .allMatch(check -> Judging.verdict(new NMinusOne(), check, history) instanceof Verdict.Pass);
     }
 }

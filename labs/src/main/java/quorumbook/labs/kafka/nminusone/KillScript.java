@@ -32,7 +32,7 @@ import quorumbook.labs.workload.KafkaSender;
  * Kills the brokers one by one, writes and reads each time, and restarts them. A leader whose ISR is below the minimum cannot
  * advance its high watermark (KIP-966), so the last broker alive must already be the leader, or the newest records stay hidden.
  */
-final class KillScenario {
+final class KillScript {
     /** The number of dead brokers from here on, or {@link #ALL_BACK}. */
     static final Note<String> DEAD = Note.text("dead-brokers");
 
@@ -56,7 +56,7 @@ final class KillScenario {
     private final KafkaSender sender;
     private int sent;
 
-    KillScenario(Trial trial) {
+    KillScript(Trial trial) {
         this.trial = trial;
         this.bench = trial.bench();
         this.admin = bench.admin();

@@ -28,7 +28,7 @@ import quorumbook.labs.probe.TopicProbe;
 import quorumbook.labs.workload.KafkaSender;
 
 /** Kills the active controller, then its successor, then a partition's leader, and restarts all three. */
-final class QuorumScenario {
+final class QuorumScript {
     static final String TWO_LEFT = "two controllers are left";
     static final String ONE_LEFT = "one controller is left";
 
@@ -51,7 +51,7 @@ final class QuorumScenario {
     private final PartitionProbe partition;
     private int epochWithoutQuorum;
 
-    QuorumScenario(Trial trial) {
+    QuorumScript(Trial trial) {
         this.trial = trial;
         this.bench = trial.bench();
         this.partition = new PartitionProbe(bench, "check-" + trial.number() + "-with-two");

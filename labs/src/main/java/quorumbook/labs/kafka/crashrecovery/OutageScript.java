@@ -27,7 +27,7 @@ import quorumbook.labs.probe.ReplicaProbe;
 import quorumbook.labs.probe.TopicProbe;
 
 /** Writes to four topics, takes brokers down, brings them back, and counts the acknowledged records that are gone. */
-final class Scenario {
+final class OutageScript {
     /** Acknowledged records of the round that were missing afterwards, for each {@link Topic}. */
     static final Note<Long> LOST = Note.number("records lost in ");
 
@@ -47,7 +47,7 @@ final class Scenario {
     private final Trial trial;
     private final Map<Topic, List<Long>> latencies = new java.util.EnumMap<>(Topic.class);
 
-    Scenario(Trial trial) {
+    OutageScript(Trial trial) {
         this.trial = trial;
     }
 

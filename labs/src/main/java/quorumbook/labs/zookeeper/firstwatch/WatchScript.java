@@ -17,7 +17,7 @@ import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.workload.WatchQueue;
 
 /** Runs the experiments of the three questions, and makes the three changes that the learner's watches wait for. */
-final class WatchScenario {
+final class WatchScript {
     static final Note<List<String>> TWO_SETS = Note.words("events of two sets", " ");
     static final Note<List<String>> CHILD_CREATED = Note.words("events of a created child", " ");
     static final Note<List<String>> CHILD_DELETED = Note.words("events of a deleted child", " ");
@@ -30,7 +30,7 @@ final class WatchScenario {
     private final ZooKeeper client;
     private final String shop;
 
-    WatchScenario(Trial trial) throws InterruptedException {
+    WatchScript(Trial trial) throws InterruptedException {
         this.trial = trial;
         this.client = trial.bench().zooKeeper();
         this.shop = trial.given("shop");

@@ -23,7 +23,7 @@ import quorumbook.labs.workload.KafkaSender;
  *
  * @param reference a topic with a minimum of 2, so that the answers to the questions do not depend on the learner's setting
  */
-record PauseScenario(Trial trial, PartitionProbe orders, PartitionProbe reference, KafkaSender all, KafkaSender one) {
+record PauseScript(Trial trial, PartitionProbe orders, PartitionProbe reference, KafkaSender all, KafkaSender one) {
     static final String ONE_PAUSED = "one follower is paused";
     static final String BOTH_PAUSED = "both followers are paused";
 
@@ -51,7 +51,7 @@ record PauseScenario(Trial trial, PartitionProbe orders, PartitionProbe referenc
         NodeId leader = NodeId.kafka(brokers.get(0));
         try (KafkaSender all = Replication.producer(bench, leader, "all");
                 KafkaSender one = Replication.producer(bench, leader, "1")) {
-            new PauseScenario(trial, orders, reference, all, one)
+            new PauseScript(trial, orders, reference, all, one)
                     .pause(NodeId.kafka(brokers.get(1)), NodeId.kafka(brokers.get(2)));
         }
     }

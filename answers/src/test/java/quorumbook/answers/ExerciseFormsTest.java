@@ -1,0 +1,66 @@
+package quorumbook.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.Lab;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.kit.Exercise;
+
+/** Our exercises are the models for new ones, so they use only the three forms that the docs teach. */
+class ExerciseFormsTest {
+    private static final JavaClasses EXERCISES = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("quorumbook.labs.zookeeper", "quorumbook.labs.kafka");
+
+    private static final Set<String> FORMS = Set.of("inspect", "inspectTree", "experiment", "program");
+
+    /** These name a check or a phase by a string that the compiler cannot check, or belong to no form. */
+    private static final String EARLIER_API =
+            "quorumbook\\.labs\\.kit\\.(Exercise\\$Builder\\.(trial|search)\\(|Search\\.when\\("
+                    + "|Checks\\.(callable|testedIn)\\(|(Trial|Case)\\.(charge\\(java|passes\\()).*";
+
+    @Test
+    void eachExerciseIsAStateAnExperimentOrAProgram() {
+        assertThat(Catalogue.labs())
+                .allSatisfy(lab -> assertThat(forms(lab)).as("%s", lab.id()).hasSize(1));
+    }
+
+    @Test
+    void aProgramDerivesItsChecks() {
+        assertThat(Catalogue.labs())
+                .filteredOn(lab -> forms(lab).anyMatch("program"::equals))
+                .isNotEmpty()
+                .allSatisfy(lab -> assertThat(lab.getClass().getMethod("checks").getDeclaringClass())
+                        .as("%s", lab.id())
+                        .isEqualTo(Exercise.class));
+    }
+
+    @Test
+    void noExerciseUsesTheEarlierApi() {
+        assertThat(EXERCISES.stream()
+                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                        .filter(call -> call.getTarget().getFullName().matches(EARLIER_API))
+                        .map(JavaMethodCall::getDescription))
+                .isEmpty();
+    }
+
+    @Test
+    void anExercisesPackageHoldsNoEarlierJudges() {
+        assertThat(EXERCISES.stream().flatMap(type -> type.getMethods().stream()))
+                .noneMatch(method -> Set.of("earlierJudges", "checksFor").contains(method.getName()));
+    }
+
+    private static Stream<String> forms(Lab lab) {
+        return EXERCISES.get(lab.getClass()).getMethodCallsFromSelf().stream()
+                .filter(call -> call.getTargetOwner().isEquivalentTo(Exercise.Builder.class))
+                .map(JavaMethodCall::getName)
+                .filter(FORMS::contains);
+    }
+}

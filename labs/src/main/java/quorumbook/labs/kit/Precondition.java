@@ -1,0 +1,33 @@
+package quorumbook.labs.kit;
+
+import quorumbook.labs.Check;
+
+/**
+ * What must be true before an {@link Exercise.Builder#experiment experiment} is worth running. If it is not, the trial ends early, and
+ * the checks that read the experiment's phases are skipped. So some other check must fail then, and tell the learner why.
+ */
+@FunctionalInterface
+public interface Precondition {
+    boolean isMet(Trial trial) throws Exception;
+
+    /** For an experiment that causes its own failures. If a node is down, every check is unknown and names it. */
+    static Precondition allNodesRun() {
+        return trial -> {
+            Replication.requireAllRunning(trial.bench());
+            return true;
+        };
+    }
+
+    /** The learner has predicted the result, which the experiment would give away. */
+    static Precondition answered(Question<?>... questions) {
+        return trial -> trial.isAnswered(questions);
+    }
+
+    /** @param read records the state that these checks judge */
+    static Precondition holds(Exercise.Step<Trial> read, Check... checks) {
+        return trial -> {
+            read.run(trial);
+            return trial.holds(checks);
+        };
+    }
+}
