@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Observation;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ClientSettings;
@@ -307,6 +308,19 @@ public sealed interface Event {
 
     /** Something that must hold in a case of a search did not. */
     record Violated(Instant at, Sentence expected, Sentence actual, Optional<Waited> timeout) implements Event {}
+
+    /**
+     * Every change of the znodes, records and committed offsets of a search's failing case, from its set-up to its failure.
+     *
+     * @param roots the case's own znodes
+     * @param writes oldest first; each had happened by its time, and not yet at any earlier event. Empty if they are not known.
+     */
+    record WritesSeen(Instant at, List<String> roots, List<Write> writes) implements Event {
+        public WritesSeen {
+            roots = List.copyOf(roots);
+            writes = List.copyOf(writes);
+        }
+    }
 
     /** What a worker's JVM says about the program. These events come last in a history, and checks do not get them. */
     sealed interface Diagnostic extends Event {

@@ -45,6 +45,7 @@ final class HistoryJson {
             Map.entry("notified", Event.Notified.class),
             Map.entry("intervened", Event.Intervened.class),
             Map.entry("violated", Event.Violated.class),
+            Map.entry("writes-seen", Event.WritesSeen.class),
             Map.entry("output", Event.Output.class),
             Map.entry("client-created", Event.ClientCreated.class),
             Map.entry("client-called", Event.ClientCalled.class),

@@ -7,13 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZKUtil;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
@@ -50,7 +47,7 @@ public final class Case extends Trial {
     private final Map<String, CaseTraffic> traffic = new ConcurrentHashMap<>();
     private final Map<Thread, String> charged = new ConcurrentHashMap<>();
     private final Set<Thread> intervening = ConcurrentHashMap.newKeySet();
-    private final List<String> roots = new CopyOnWriteArrayList<>();
+    private final CaseData data = new CaseData(bench());
     private final AtomicInteger workerCount = new AtomicInteger();
 
     /**
@@ -85,18 +82,18 @@ public final class Case extends Trial {
         } catch (Exception e) {
             run.endWith(e);
         }
-        CaseResult result = run.end.finish(run.injector, run.output());
+        CaseResult result = run.end.finish(run.injector, run.output(), run.data);
         run.cleanUp(result);
         return result;
     }
 
-    /** The znodes of a case that failed stay, so that the learner can look at them. */
+    /** The znodes of the case that ends the trial stay, so that the learner can look at them. */
     private void cleanUp(CaseResult result) {
         injector.closeWindows();
         try {
             close();
-            for (String root : result.failure().isEmpty() ? roots : List.<String>of()) {
-                ZKUtil.deleteRecursive(bench().zooKeeper(), root);
+            if (result.failure().isEmpty() || !keepsOutput()) {
+                data.deleteZnodes();
             }
         } catch (Exception e) {
             LoggerFactory.getLogger(Case.class).debug("A case was not cleaned up; the next reset will do that.", e);
@@ -286,10 +283,14 @@ public final class Case extends Trial {
     }
 
     @Override
-    public String freshZnode(String givenName, String data) throws KeeperException, InterruptedException {
-        String root = super.freshZnode(givenName, data);
-        roots.add(root);
-        return root;
+    public String unique(String name) {
+        String own = super.unique(name);
+        data.addName(own);
+        return own;
+    }
+
+    CaseData data() {
+        return data;
     }
 
     @Override

@@ -45,8 +45,8 @@ final class CaseEnd {
         }
     }
 
-    synchronized CaseResult finish(Injector injector, TrialOutput output) {
+    synchronized CaseResult finish(Injector injector, TrialOutput output, CaseData data) {
         over = true;
-        return new CaseResult(injector.trace(), injector.reachedAll(), failure, check, error, output);
+        return new CaseResult(injector.trace(), injector.reachedAll(), failure, check, error, output, data::writesUntil);
     }
 }

@@ -130,6 +130,7 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public void connected(Handshake handshake) {
+        run.data().addSession(handshake.granted(), worker);
         activeAt = System.nanoTime();
         reconnecting = false;
     }

@@ -44,6 +44,7 @@ final class SearchRunner implements AutoCloseable {
     }
 
     static void run(Trial trial, List<Search> searches) throws Exception {
+        CaseData.deleteZnodesOfLastFailure(trial.bench());
         try (SearchRunner runner = new SearchRunner(trial)) {
             for (int index = 0; index < searches.size(); index++) {
                 runner.search(searches.get(index));
@@ -145,6 +146,7 @@ final class SearchRunner implements AutoCloseable {
         result.failure().ifPresent(events -> {
             trial.bench().note(new Event.Searched(began, tried));
             recordFailure(result.output().withSources(events));
+            trial.bench().note(result.writes().apply(events));
             result.check().ifPresent(check -> trial.note(Phases.CHARGED, check));
         });
         trial.continueIf(result.passed());

@@ -72,7 +72,10 @@ public final class Topics {
     public static String fresh(Trial trial, String purpose, int partitions, Map<String, String> settings)
             throws ExecutionException, InterruptedException {
         String topic = trial.unique(trial.given("topic") + "-" + purpose);
-        create(trial.bench(), topic, partitions, settings);
+        // The broker's time puts each record between the steps of a failing case.
+        Map<String, String> all = new HashMap<>(Map.of("message.timestamp.type", "LogAppendTime"));
+        all.putAll(settings);
+        create(trial.bench(), topic, partitions, trial instanceof Case ? all : settings);
         return topic;
     }
 

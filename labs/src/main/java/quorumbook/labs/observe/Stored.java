@@ -1,8 +1,11 @@
 package quorumbook.labs.observe;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,6 +79,15 @@ public final class Stored {
                 .flatMap(log -> TxnLog.treeChanges(log).stream())
                 .filter(change -> change.path().equals(path) && change.zxid().compareTo(since) > 0)
                 .toList();
+    }
+
+    /**
+     * What each transaction since that time did to these znodes and their descendants, oldest first.
+     *
+     * @param clients the names of some sessions, whose ends are listed too
+     */
+    public List<List<Write>> transactionsBelow(Set<String> roots, Instant since, Map<Long, String> clients) {
+        return ZnodeWrites.of(logs, since, roots, clients);
     }
 
     Stream<String> configurations() {

@@ -81,7 +81,8 @@ class HistoryFileTest {
         HistoryFile.Kept kept = HistoryFile.read(file);
 
         assertThat(kept.history()).isEqualTo(Samples.everyKind());
-        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":44: torn off");
+        int tornLine = Samples.everyKind().events().size() + 2;
+        assertThat(kept.complaints()).singleElement().asString().startsWith(file + ":" + tornLine + ": torn off");
     }
 
     @Test

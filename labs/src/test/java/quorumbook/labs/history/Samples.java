@@ -14,6 +14,7 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.observe.Zxid;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ClientSettings;
@@ -56,6 +57,8 @@ final class Samples {
         events.add(new Event.Notified(NOON, "a", "NodeDeleted", "/a"));
         events.add(new Event.Intervened(NOON, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "b")));
         events.add(new Event.Violated(NOON, Sentence.of("one entry"), Sentence.of("there are {0}", 2), timeout));
+        events.add(new Event.WritesSeen(
+                NOON, List.of("/log"), List.of(new Write(NOON, Write.Kind.SET_DATA, "copy 1", "/log", 1, "", "a"))));
         return new History(GIVEN, events);
     }
 

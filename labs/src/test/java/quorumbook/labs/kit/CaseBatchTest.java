@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Trace;
 
@@ -27,7 +29,8 @@ class CaseBatchTest {
                 passes ? Optional.empty() : Optional.of(List.of()),
                 Optional.empty(),
                 Optional.empty(),
-                new TrialOutput(Clock.systemUTC()));
+                new TrialOutput(Clock.systemUTC()),
+ failure -> new Event.WritesSeen(Instant.EPOCH, List.of(), List.of()));
     }
 
     private static boolean await(BooleanSupplier condition) {

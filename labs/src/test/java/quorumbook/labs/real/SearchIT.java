@@ -23,6 +23,7 @@ import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Event.CaseOutcome;
 import quorumbook.labs.history.Event.SearchedCase;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
@@ -68,6 +69,30 @@ class SearchIT {
 
         assertThat(failedCase(report)).isEqualTo("s1, d1 at a#1 getData 1");
         assertThat(cases(report)).hasSize(2);
+    }
+
+    @Test
+    void theHistoryHasTheWritesOfTheFailedCaseAndOnlyItsZnodesStay() throws Exception {
+        Counter lab = new Counter(SearchIT::rivalWrites);
+        try (Attempt attempt = Attempt.begin(lab, servers.cluster(), SEEDS.incrementAndGet())) {
+            attempt.bench()
+                    .lend(new InThisJvm((zk, path, log) -> overwrite(zk, path), attempt.bench().clock()));
+            attempt.check();
+            History history = attempt.check().history();
+
+            Event.WritesSeen seen = history.last(Event.WritesSeen.class).orElseThrow();
+            assertThat(seen.writes())
+                    .extracting(write -> write.kind() + " v" + write.number() + " by " + write.client())
+                    .containsExactly("CREATE v0 by ", "CREATE v0 by ", "SET_DATA v1 by ", "SET_DATA v2 by a");
+            assertThat(seen.writes().get(2).at())
+                    .isAfter(history.last(Event.Intervened.class).orElseThrow().at());
+            assertThat(seen.writes().get(3).at())
+                    .isEqualTo(history.last(Event.Requested.class).orElseThrow().at());
+            assertThat(attempt.bench().zooKeeper().getChildren("/", false).stream()
+                            .map(name -> "/" + name)
+                            .filter(path -> path.startsWith(history.given().value("root"))))
+                    .containsExactlyElementsOf(seen.roots());
+        }
     }
 
     @Test

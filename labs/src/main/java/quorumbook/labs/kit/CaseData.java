@@ -1,0 +1,132 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZKUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Bench;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Stored;
+import quorumbook.labs.observe.TopicWrites;
+import quorumbook.labs.observe.Write;
+import quorumbook.labs.search.WriteTimes;
+
+/** The znodes and topics of one case. Their past is read from the servers' files after a failure, so no case notices that. */
+final class CaseData {
+    private static final Logger LOG = LoggerFactory.getLogger(CaseData.class);
+
+    /** A part of the writes would show a wrong state, so none is kept of a case with more. */
+    private static final int MAX_WRITES = 2_000;
+
+    /** A reused cluster's log may have the same paths from an earlier attempt, which took longer than this. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
+
+    private final Bench bench;
+    private final Instant began = Instant.now();
+    private final Set<String> roots = ConcurrentHashMap.newKeySet();
+    private final Set<String> topics = ConcurrentHashMap.newKeySet();
+    private final Map<Long, String> workers = new ConcurrentHashMap<>();
+
+    /** The servers use the machine's clock, which may have been set since the attempt began. */
+    private final Duration ahead;
+
+    CaseData(Bench bench) {
+        this.bench = bench;
+        this.ahead = Duration.between(Instant.now(), bench.clock().instant());
+    }
+
+    /** A path, or a name that may become a topic's. */
+    void addName(String name) {
+        (name.startsWith("/") ? roots : topics).add(name);
+    }
+
+    void addSession(long session, String worker) {
+        workers.put(session, worker);
+    }
+
+    void deleteZnodes() throws KeeperException, InterruptedException {
+        for (String root : roots) {
+            deleteIfPresent(bench, root);
+        }
+    }
+
+    /** The znodes of a failed case stay until the next search, so that the learner can look at them. */
+    static void deleteZnodesOfLastFailure(Bench bench) throws InterruptedException {
+        List<String> paths = bench.history().last(Event.WritesSeen.class).stream()
+                .flatMap(seen -> seen.roots().stream())
+                .toList();
+        try {
+            for (String path : paths) {
+                deleteIfPresent(bench, path);
+            }
+        } catch (KeeperException e) {
+            LOG.debug("An earlier case was not cleaned up; the next reset will do that.", e);
+        }
+    }
+
+    private static void deleteIfPresent(Bench bench, String root) throws KeeperException, InterruptedException {
+        if (bench.zooKeeper().exists(root, false) != null) {
+            ZKUtil.deleteRecursive(bench.zooKeeper(), root);
+        }
+    }
+
+    /** It has no writes if they cannot be read, which must not cost the verdict. */
+    Event.WritesSeen writesUntil(List<Event> failure) {
+        WriteTimes times = new WriteTimes(failure);
+        List<Write> writes = new ArrayList<>();
+        try {
+            writes.addAll(times.ofZooKeeper(
+                    transactions().stream().map(this::onOurClock).toList()));
+            writes.addAll(times.ofKafka(onOurClock(records())));
+        } catch (RuntimeException e) {
+            LOG.warn("The writes of the failed case were not read.", e);
+            writes.clear();
+        }
+        writes.sort(Comparator.comparing(Write::at));
+        return new Event.WritesSeen(
+                failure.get(failure.size() - 1).at(),
+                roots.stream().sorted().toList(),
+                writes.size() > MAX_WRITES ? List.of() : writes);
+    }
+
+    /** From the server that is furthest ahead. */
+    private List<List<Write>> transactions() {
+        return servers(NodeId.Kind.ZK).stream()
+                .map(server -> Stored.on(bench.cluster(), server))
+                .map(stored -> stored.transactionsBelow(roots, began.minus(CLOCK_TOLERANCE), workers))
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    private List<Write> records() {
+        List<NodeId> brokers = servers(NodeId.Kind.KAFKA);
+        return TopicWrites.read(
+                topics,
+                file -> brokers.stream()
+                        .map(broker -> bench.cluster().dataFile(broker, file))
+                        .flatMap(Optional::stream)
+                        .max(Comparator.comparingInt(bytes -> bytes.length)));
+    }
+
+    private List<NodeId> servers(NodeId.Kind kind) {
+        return bench.cluster().spec().nodes().stream()
+                .map(NodeSpec::id)
+                .filter(node -> node.kind() == kind)
+                .toList();
+    }
+
+    private List<Write> onOurClock(List<Write> writes) {
+        return writes.stream().map(write -> write.at(write.at().plus(ahead))).toList();
+    }
+}

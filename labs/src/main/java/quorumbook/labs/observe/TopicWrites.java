@@ -1,0 +1,133 @@
+package quorumbook.labs.observe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import quorumbook.labs.observe.Write.Kind;
+
+/** Reads records and committed offsets from a broker's log segments, which also show when each transaction ended, and how. */
+public final class TopicWrites {
+    private static final String FIRST_SEGMENT = "/00000000000000000000.log";
+
+    /** The other types of key in the offsets topic describe groups and their members (OffsetCommitKey.json). */
+    private static final int LAST_OFFSET_KEY_TYPE = 1;
+
+    /** A compressed batch may hold any number. */
+    private static final int MAX_WRITES = 10_000;
+
+    private final Function<String, Optional<byte[]>> disk;
+    private final List<Write> writes = new ArrayList<>();
+
+    private TopicWrites(Function<String, Optional<byte[]>> disk) {
+        this.disk = disk;
+    }
+
+    /**
+     * Each partition's changes in their order. The time of a record is the broker's only if its topic uses {@code LogAppendTime}.
+     *
+     * @param disk the content of a file in the broker's data folder
+     */
+    public static List<Write> read(Set<String> topics, Function<String, Optional<byte[]>> disk) {
+        TopicWrites reader = new TopicWrites(disk);
+        topics.forEach(topic -> reader.readTopic(topic, TopicWrites::record));
+        reader.readTopic(Topic.GROUP_METADATA_TOPIC_NAME, (partition, record) -> commit(record, topics));
+        return reader.writes;
+    }
+
+    private void readTopic(String topic, BiFunction<String, Record, Optional<Write>> decoder) {
+        for (int number = 0; ; number++) {
+            String partition = topic + "-" + number;
+            Optional<byte[]> segment = disk.apply(partition + FIRST_SEGMENT);
+            if (segment.isEmpty()) {
+                return;
+            }
+            readSegment(segment.get(), record -> decoder.apply(partition, record));
+        }
+    }
+
+    private void readSegment(byte[] segment, Function<Record, Optional<Write>> decoder) {
+        Map<Long, List<Write>> open = new HashMap<>();
+        for (RecordBatch batch :
+                MemoryRecords.readableRecords(ByteBuffer.wrap(segment)).batches()) {
+            for (Record record : batch) {
+                if (writes.size() > MAX_WRITES) {
+                    throw new IllegalStateException("The topics have too many records.");
+                }
+                List<Write> pending = open.computeIfAbsent(batch.producerId(), producer -> new ArrayList<>());
+                if (batch.isControlBatch()) {
+                    endTransaction(pending, record);
+                } else if (batch.isTransactional()) {
+                    Optional<Write> write = decoder.apply(record);
+                    write.ifPresent(pending::add);
+                    records(write.stream()).forEach(each -> writes.add(each.as(Kind.RECORD_IN_OPEN_TRANSACTION)));
+                } else {
+                    decoder.apply(record).ifPresent(writes::add);
+                }
+            }
+        }
+    }
+
+    private void endTransaction(List<Write> pending, Record marker) {
+        Stream<Write> ended = ControlRecordType.parse(marker.key()) == ControlRecordType.COMMIT
+                ? pending.stream()
+                : records(pending.stream()).map(each -> each.as(Kind.RECORD_ABORTED));
+        ended.forEach(each -> writes.add(each.at(time(marker))));
+        pending.clear();
+    }
+
+    /** An offset in a transaction has no effect unless that is committed. */
+    private static Stream<Write> records(Stream<Write> writes) {
+        return writes.filter(each -> each.kind() == Kind.RECORD);
+    }
+
+    private static Optional<Write> record(String partition, Record record) {
+        return Optional.of(new Write(
+                time(record),
+                Kind.RECORD,
+                "",
+                partition,
+                record.offset(),
+                Write.preview(record.key()),
+                Write.preview(record.value())));
+    }
+
+    private static Optional<Write> commit(Record record, Set<String> topics) {
+        ByteBuffer key = record.key();
+        if (!record.hasValue() || key.getShort() > LAST_OFFSET_KEY_TYPE) {
+            return Optional.empty();
+        }
+        String group = string(key);
+        String topic = string(key);
+        // Every version of the value begins with its version and the offset.
+        long offset = record.value().getLong(record.value().position() + Short.BYTES);
+        return topics.contains(topic)
+                ? Optional.of(
+                        new Write(time(record), Kind.COMMIT_OFFSET, "", topic + "-" + key.getInt(), offset, group, ""))
+                : Optional.empty();
+    }
+
+    private static String string(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.getShort()];
+        buffer.get(bytes);
+        return new String(bytes, UTF_8);
+    }
+
+    private static Instant time(Record record) {
+        return Instant.ofEpochMilli(record.timestamp());
+    }
+}

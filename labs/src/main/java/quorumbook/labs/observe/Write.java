@@ -1,0 +1,54 @@
+package quorumbook.labs.observe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One change of a znode, a partition or a committed offset, as a server's log has it.
+ *
+ * @param client the worker whose ZooKeeper session it was; empty for any other session, and for Kafka
+ * @param target a path, or a partition such as {@code orders-0}
+ * @param number a znode's version, or an offset
+ * @param key a record's key, or the group that committed
+ * @param value the beginning of the data, read as UTF-8
+ */
+public record Write(Instant at, Kind kind, String client, String target, long number, String key, String value) {
+    /** The names are stored in histories. */
+    public enum Kind {
+        CREATE,
+        CREATE_EPHEMERAL,
+        SET_DATA,
+        DELETE,
+        /** It has no target. The deletions of the session's ephemeral znodes follow it. */
+        END_SESSION,
+        DELETE_WITH_SESSION,
+        /** A record outside a transaction, or one whose transaction is committed now. */
+        RECORD,
+        RECORD_IN_OPEN_TRANSACTION,
+        RECORD_ABORTED,
+        COMMIT_OFFSET
+    }
+
+    public Write at(Instant time) {
+        return new Write(time, kind, client, target, number, key, value);
+    }
+
+    Write as(Kind other) {
+        return new Write(at, other, client, target, number, key, value);
+    }
+
+    static String preview(byte @Nullable [] data) {
+        return preview(data == null ? null : ByteBuffer.wrap(data));
+    }
+
+    static String preview(@Nullable ByteBuffer data) {
+        if (data == null) {
+            return "";
+        }
+        int length = Math.min(data.remaining(), StoredTree.PREVIEW_BYTES);
+        return UTF_8.decode(data.slice().limit(length)) + (length < data.remaining() ? "…" : "");
+    }
+}

@@ -1,0 +1,99 @@
+package quorumbook.labs.observe;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.txn.CreateContainerTxn;
+import org.apache.zookeeper.txn.CreateTTLTxn;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.SetDataTxn;
+import quorumbook.labs.observe.TxnLog.Txn;
+import quorumbook.labs.observe.Write.Kind;
+
+/** Picks the changes of some subtrees out of ZooKeeper's transaction logs. */
+final class ZnodeWrites {
+    private final Set<String> roots;
+    private final Map<Long, String> clients;
+    private final Map<String, Long> ephemeralOwners = new LinkedHashMap<>();
+
+    private ZnodeWrites(Set<String> roots, Map<Long, String> clients) {
+        this.roots = roots;
+        this.clients = clients;
+    }
+
+    static List<List<Write>> of(List<byte[]> logs, Instant since, Set<String> roots, Map<Long, String> clients) {
+        ZnodeWrites reader = new ZnodeWrites(roots, clients);
+        List<List<Write>> transactions = new ArrayList<>();
+        for (byte[] log : logs) {
+            for (Txn txn : TxnLog.all(log)) {
+                List<Write> writes = new ArrayList<>();
+                if (!txn.at().isBefore(since)) {
+                    TxnLog.operations(txn).forEach(part -> writes.addAll(reader.apply(part)));
+                }
+                if (!writes.isEmpty()) {
+                    transactions.add(writes);
+                }
+            }
+        }
+        return transactions;
+    }
+
+    private List<Write> apply(Txn txn) {
+        return switch (txn.type()) {
+            case OpCode.create, OpCode.create2 -> create(txn, TxnLog.read(txn.body(), new CreateTxn()));
+            case OpCode.createContainer -> {
+                CreateContainerTxn create = TxnLog.read(txn.body(), new CreateContainerTxn());
+                yield write(txn, Kind.CREATE, create.getPath(), 0, Write.preview(create.getData()));
+            }
+            case OpCode.createTTL -> {
+                CreateTTLTxn create = TxnLog.read(txn.body(), new CreateTTLTxn());
+                yield write(txn, Kind.CREATE, create.getPath(), 0, Write.preview(create.getData()));
+            }
+            case OpCode.setData -> {
+                SetDataTxn set = TxnLog.read(txn.body(), new SetDataTxn());
+                yield write(txn, Kind.SET_DATA, set.getPath(), set.getVersion(), Write.preview(set.getData()));
+            }
+            case OpCode.delete, OpCode.deleteContainer -> {
+                String path = TxnLog.read(txn.body(), new DeleteTxn()).getPath();
+                ephemeralOwners.remove(path);
+                yield write(txn, Kind.DELETE, path, 0, "");
+            }
+            case OpCode.closeSession -> endSession(txn);
+            default -> List.of();
+        };
+    }
+
+    private List<Write> create(Txn txn, CreateTxn create) {
+        if (create.getEphemeral()) {
+            ephemeralOwners.put(create.getPath(), txn.session());
+        }
+        Kind kind = create.getEphemeral() ? Kind.CREATE_EPHEMERAL : Kind.CREATE;
+        return write(txn, kind, create.getPath(), 0, Write.preview(create.getData()));
+    }
+
+    private List<Write> endSession(Txn txn) {
+        List<Write> writes = new ArrayList<>();
+        String client = clients.get(txn.session());
+        if (client != null) {
+            writes.add(new Write(txn.at(), Kind.END_SESSION, client, "", 0, "", ""));
+        }
+        ephemeralOwners.forEach((path, owner) -> {
+            if (owner == txn.session()) {
+                writes.addAll(write(txn, Kind.DELETE_WITH_SESSION, path, 0, ""));
+            }
+        });
+        ephemeralOwners.values().removeIf(owner -> owner == txn.session());
+        return writes;
+    }
+
+    private List<Write> write(Txn txn, Kind kind, String path, int version, String data) {
+        return roots.stream().anyMatch(root -> (path + "/").startsWith(root + "/"))
+                ? List.of(new Write(txn.at(), kind, clients.getOrDefault(txn.session(), ""), path, version, "", data))
+                : List.of();
+    }
+}

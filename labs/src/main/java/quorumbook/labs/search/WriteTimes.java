@@ -1,0 +1,92 @@
+package quorumbook.labs.search;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Write;
+
+/**
+ * Puts the servers' writes between the events of a case. A server notes the time in whole milliseconds, and a program sends several
+ * requests in one. So a write gets the time of the event that shows it, or else the end of its millisecond.
+ */
+public final class WriteTimes {
+    private static final Set<String> ZOOKEEPER_WRITES = Set.of("create", "setData", "delete", "multi");
+
+    private final List<Event> events;
+    private final Map<String, Integer> nextOfWorker = new HashMap<>();
+
+    /** @param events not empty; the last one is the failure */
+    public WriteTimes(List<Event> events) {
+        this.events = events;
+    }
+
+    /** @param transactions in the order of their zxids, which the result keeps */
+    public List<Write> ofZooKeeper(List<List<Write>> transactions) {
+        List<Write> placed = new ArrayList<>();
+        for (List<Write> transaction : transactions) {
+            Optional<Instant> replied = replyTo(transaction.get(0));
+            if (replied.isPresent() || isBeforeFailure(transaction.get(0))) {
+                Instant at = replied.orElseGet(() -> shownBy(
+                        transaction.get(0),
+                        event -> event instanceof Event.Notified watch
+                                && transaction.stream()
+                                        .anyMatch(write -> write.target().startsWith(watch.path()))));
+                transaction.forEach(write -> placed.add(write.at(at)));
+            }
+        }
+        for (int index = placed.size() - 2; index >= 0; index--) {
+            Instant next = placed.get(index + 1).at();
+            if (placed.get(index).at().isAfter(next)) {
+                placed.set(index, placed.get(index).at(next));
+            }
+        }
+        return placed;
+    }
+
+    public List<Write> ofKafka(List<Write> writes) {
+        return writes.stream()
+                .filter(this::isBeforeFailure)
+                .map(write -> write.at(shownBy(write, event -> event instanceof Event.Requested request && request.ok())))
+                .toList();
+    }
+
+    /** The transactions of a worker are in the order of its successful writes. */
+    private Optional<Instant> replyTo(Write write) {
+        for (int index = nextOfWorker.getOrDefault(write.client(), 0); index < events.size(); index++) {
+            if (events.get(index) instanceof Event.Requested request
+                    && request.worker().equals(write.client())
+                    && request.ok()
+                    && ZOOKEEPER_WRITES.contains(request.operation())
+                    && !request.path().isEmpty()
+                    && write.target().startsWith(request.path())) {
+                nextOfWorker.put(write.client(), index + 1);
+                return Optional.of(request.at());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isBeforeFailure(Write write) {
+        return !write.at().isAfter(failure().at());
+    }
+
+    private Instant shownBy(Write write, Predicate<Event> shows) {
+        Instant end = write.at().plusMillis(1);
+        return events.stream()
+                .filter(event -> !event.at().isBefore(write.at()) && event.at().isBefore(end))
+                .filter(shows.or(failure()::equals))
+                .map(Event::at)
+                .findFirst()
+                .orElse(end);
+    }
+
+    private Event failure() {
+        return events.get(events.size() - 1);
+    }
+}
