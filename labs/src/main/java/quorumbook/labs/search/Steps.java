@@ -9,13 +9,13 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
 
 /** Turns the events of a case into the steps of a {@link Counterexample}. */
-final class Steps {
+public final class Steps {
     private final List<Step> steps = new ArrayList<>();
     private int requests;
 
     private Steps() {}
 
-    static List<Step> of(List<Event> events) {
+    public static List<Step> of(List<Event> events) {
         Steps all = new Steps();
         for (Event event : events) {
             all.addIfOfProgram(event);

@@ -41,6 +41,7 @@ public final class Extractor {
             new Area("checks", LABS + "(\\w+\\.java|(kit|search|history|probe|text|program|output)/.*)"),
             new Area("web", REPL + "workbook/web/.*|" + JTE + "web/.*"),
             new Area("timeline", REPL + "page/timeline/.*|" + JTE + "timeline/.*"),
+            new Area("failure-page", REPL + "page/failure/.*|" + JTE + "failure/.*"),
             new Area("attempt", REPL + "attempt/.*"),
             new Area("workbook", REPL + "(PromptLauncher|workbook/|page/|cli/terminal/|file/|i18n/Languages).*"),
             new Area("files", TEXT + "(DecodedText|FileFormat|LimitedInput)\\.java"),
@@ -53,7 +54,7 @@ public final class Extractor {
             new Area(
                     "ide",
                     REPL
-                            + "cli/(IdeCli|CheckCli|LabCli|Exercises)\\.java|repl/src/main/resources/.*/ide/([A-Z]\\w+|pom)\\.txt"),
+                            + "(cli/(IdeCli|CheckCli|LabCli|Exercises)|ide/CheckResults)\\.java|repl/src/main/resources/.*/ide/([A-Z]\\w+|pom)\\.txt"),
             new Area(
                     "graded-page",
                     REPL

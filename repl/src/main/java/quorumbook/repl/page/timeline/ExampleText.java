@@ -121,7 +121,7 @@ public record ExampleText(List<Line> lines) {
         return shown + " ".repeat(width - Columns.of(shown));
     }
 
-    private static String brief(String text) {
+    public static String brief(String text) {
         return LONG_ID.matcher(
                         CASE_SUFFIX.matcher(Translator.current().value(text)).replaceAll(""))
                 .replaceAll("…")

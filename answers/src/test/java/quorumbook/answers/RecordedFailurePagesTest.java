@@ -1,0 +1,78 @@
+package quorumbook.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.Recordings;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.failure.Row;
+import quorumbook.repl.page.failure.SourceFile;
+
+/** The failure's page of every recorded wrong answer. */
+class RecordedFailurePagesTest {
+    private static final int MAX_CHARACTERS = 1_000_000;
+
+    @TestFactory
+    Stream<DynamicTest> everyFailedSearchHasAPage() {
+        return Answers.selectedLabs().stream()
+                .flatMap(lab -> Answers.selected(lab).stream())
+                .filter(answer -> answer.caughtBy().isPresent() && Files.exists(answer.recordingFile()))
+                .map(answer -> dynamicTest(answer.id(), () -> check(answer)));
+    }
+
+    private static void check(Answer answer) throws IOException {
+        Report report = Report.of(answer.lab(), Recordings.read(answer).run().history());
+        Optional<FailurePage> page = FailurePage.of(report, SourceFile.of("", answer.text()));
+        if (report.history().all(Event.Searched.class).stream().anyMatch(Event.Searched::endedEarly)) {
+            assertThat(page).isPresent();
+        }
+        page.ifPresent(built -> {
+            assertThat(built.document()).hasSizeLessThan(MAX_CHARACTERS);
+            List<Row> rows = built.diagram().rows();
+            for (int step = 0; step < rows.size(); step++) {
+                assertMarksItsLine(built, rows.get(step));
+                assertStateHasTheChildrenThatWereRead(built, step);
+            }
+        });
+    }
+
+    private static void assertMarksItsLine(FailurePage page, Row row) {
+        if (row.source().stream().anyMatch(line -> line.line() > 0 && !line.text().isEmpty())) {
+            assertThat(page.source().ids(row.source())).as(row.toString()).isNotEmpty();
+        }
+    }
+
+    /** The state comes from the server's log, and the reply from the proxy. A write may overtake a reply, so a neighbour may match. */
+    private static void assertStateHasTheChildrenThatWereRead(FailurePage page, int step) {
+        Event event = page.diagram().rows().get(step).event().orElse(null);
+        if (!page.state().isEmpty()
+                && event instanceof Event.Requested read
+                && read.operation().equals("getChildren")
+                && read.ok()
+                && read.path().lastIndexOf('/') == 0
+                && read.reply().endsWith("]")) {
+            assertThat(Stream.of(step, step - 1, step - 2).map(near -> children(page, near)))
+                    .as("step %d", step + 1)
+                    .contains(read.reply());
+        }
+    }
+
+    private static String children(FailurePage page, int step) {
+        return page.state().stream()
+                .filter(shown -> shown.isAt(step) && shown.item().depth() == 1)
+                .map(shown -> shown.item().name())
+                .sorted()
+                .toList()
+                .toString();
+    }
+}

@@ -1,0 +1,66 @@
+package quorumbook.repl.page.failure;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+
+/** A sequence diagram, and where its parts stand. Positions are percentages of its width. */
+public record Diagram(List<Lane> lanes, List<Row> rows) {
+    private static final int FIRST_PROGRAM = 10;
+    private static final int PROGRAMS_WIDTH = 58;
+    private static final int MAX_PROGRAM_GAP = 19;
+    private static final int SERVER = 71;
+    private static final int LAB = 90;
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(2);
+
+    static Diagram of(Lane server, List<Row> rows) {
+        Stream<Lane> used =
+                rows.stream().flatMap(row -> row.marks().stream()).flatMap(mark -> Stream.of(mark.from(), mark.to()));
+        return new Diagram(
+                Stream.concat(used, Stream.of(server, Lane.LAB))
+                        .distinct()
+                        .sorted(Comparator.comparing(Lane::role))
+                        .toList(),
+                rows);
+    }
+
+    /** The programs stand close together, which leaves room for the labels of their requests. */
+    public int position(Lane lane) {
+        return switch (lane.role()) {
+            case PROGRAM -> Math.min(FIRST_PROGRAM, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
+            case SERVER -> SERVER;
+            case LAB -> LAB;
+        };
+    }
+
+    /** Of the lane's name. */
+    public int width(Lane lane) {
+        return lane.role() == Lane.Role.PROGRAM
+                ? Math.min(MAX_PROGRAM_GAP, PROGRAMS_WIDTH / (lanes.size() - 2))
+                : LAB - SERVER;
+    }
+
+    /** The lanes that have a line in that row: a program's ends when it is killed. */
+    public List<Lane> lifelines(int row) {
+        List<Lane> alive = new ArrayList<>(lanes);
+        for (Row earlier : rows.subList(0, row)) {
+            for (Mark mark : earlier.marks()) {
+                alive.remove(mark.from());
+                if (mark.shape() != Mark.Shape.END) {
+                    alive.add(mark.from());
+                }
+            }
+        }
+        return alive;
+    }
+
+    /** Empty unless nothing happened for some seconds before that row. */
+    public String pauseBefore(int row) {
+        Duration pause = Duration.between(
+                rows.get(Math.max(0, row - 1)).at(), rows.get(row).at());
+        return pause.compareTo(LONG_PAUSE) < 0 ? "" : Texts.of("{0} s later", pause.toSeconds());
+    }
+}

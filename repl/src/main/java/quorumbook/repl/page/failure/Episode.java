@@ -1,0 +1,80 @@
+package quorumbook.repl.page.failure;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.observe.Write;
+
+/**
+ * The part of a history that leads to a failure: a search's failing case, or the phases of a scripted trial from the first event that
+ * the check names to the last.
+ *
+ * @param named the events that the check names
+ * @param writes empty unless it is a search's case
+ */
+record Episode(List<Event> events, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
+    /** Empty if the failure has nothing to do with a program, such as a wrong prediction. */
+    static Optional<Episode> of(History history, List<Integer> failure, String system) {
+        List<Event> all = history.withoutOutput().events();
+        int trial = history.lastNoted(History.TRIAL).orElse(0);
+        List<Integer> indices = failure.stream()
+                .filter(index -> index >= trial && index < all.size())
+                .sorted()
+                .toList();
+        if (indices.isEmpty()) {
+            return Optional.empty();
+        }
+        int begin = IntStream.rangeClosed(trial, indices.get(0))
+                .filter(index -> all.get(index) instanceof Event.Phase || isFailedSearch(all.get(index)))
+                .max()
+                .orElse(trial);
+        boolean isSearched = isFailedSearch(all.get(begin));
+        List<Event> named = indices.stream().map(all::get).toList();
+        List<Event> events = withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
+        List<Write> writes = all.subList(begin, all.size()).stream()
+                .filter(event -> isSearched && event instanceof Event.WritesSeen)
+                .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
+                .toList();
+        Lane server = new Lane(Lane.Role.SERVER, system);
+        return Optional.of(new Episode(events, named, isSearched, writes, server))
+                .filter(episode -> isSearched || events.stream().anyMatch(Episode::isOfClient));
+    }
+
+    /** Other operations are experiments of the lab's, which the picture of the cluster shows better. */
+    private static List<Event> withOperationsThatMatter(List<Event> events, List<Event> named, History history) {
+        Set<Long> namedOperations = named.stream()
+                .filter(Event.Ended.class::isInstance)
+                .map(event -> ((Event.Ended) event).operation())
+                .collect(Collectors.toSet());
+        Set<String> clients = Stream.concat(
+                        history.all(Event.Output.class).stream().map(Event.Output::worker),
+                        history.all(Event.Invoked.class).stream()
+                                .filter(each -> named.contains(each) || namedOperations.contains(each.operation()))
+                                .map(Event.Invoked::client))
+                .collect(Collectors.toSet());
+        return events.stream()
+                .filter(event -> !(event instanceof Event.Invoked invoked) || clients.contains(invoked.client()))
+                .toList();
+    }
+
+    private static boolean isFailedSearch(Event event) {
+        return event instanceof Event.Searched search && search.endedEarly();
+    }
+
+    private static boolean isOfClient(Event event) {
+        return event instanceof Event.Called || event instanceof Event.Reported || event instanceof Event.Invoked;
+    }
+
+    /** A disconnection is recorded directly after the request that it hits. */
+    boolean isLost(int request) {
+        return events.subList(request + 1, events.size()).stream()
+                .takeWhile(event -> !(event instanceof Event.Requested))
+                .anyMatch(event ->
+                        event instanceof Event.Intervened lab && lab.cause() == Event.Intervention.DISCONNECTION);
+    }
+}

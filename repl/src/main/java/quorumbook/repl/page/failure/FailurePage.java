@@ -1,0 +1,119 @@
+package quorumbook.repl.page.failure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.History;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.repl.net.http.Templates;
+import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.FailureDetails;
+import quorumbook.repl.page.timeline.Markup;
+
+/**
+ * The page of one failed check. Render it in the language that is wanted.
+ *
+ * @param exercise its id
+ * @param details exceptions and output of the program
+ */
+public record FailurePage(
+        String exercise,
+        FailedCheck check,
+        Diagram diagram,
+        SourcePanel source,
+        List<StatePanel.Shown> state,
+        List<FailureDetails.Row> details) {
+    /** Of the first failed check that has a page. */
+    public static Optional<FailurePage> of(Report report, List<SourceFile> source) {
+        return FailedCheck.allOf(report).stream()
+                .flatMap(check -> of(report.lab().toString(), report.history(), check, source).stream())
+                .findFirst();
+    }
+
+    /** Empty if no step of a program or another client leads to the failure, as with a wrong prediction. */
+    public static Optional<FailurePage> of(
+            String exercise, History history, FailedCheck check, List<SourceFile> source) {
+        String system = exercise.startsWith("kafka/") ? "Kafka" : "ZooKeeper";
+        return Episode.of(history, check.events(), system).map(episode -> {
+            List<Row> rows = DiagramRows.of(episode, check);
+            return new FailurePage(
+                    exercise,
+                    check,
+                    Diagram.of(episode.server(), rows),
+                    new SourcePanel(
+                            source,
+                            rows.stream().flatMap(row -> row.source().stream()).toList()),
+                    StatePanel.of(episode.writes(), rows),
+                    FailureDetails.of(history, check.events(), FailureDetails.Size.PAGE)
+                            .rows());
+        });
+    }
+
+    /** One HTML file that loads nothing. */
+    public String document() {
+        return Templates.render("failure/page.jte", this, Markup::escaped);
+    }
+
+    /** One element, for a page that has {@code picture.css}, {@code failure.css} and {@code failure.js}. */
+    public String fragment() {
+        return Templates.render("failure/view.jte", this, Markup::escaped);
+    }
+
+    /** The step at which the page opens: the cause if it is known, or else the failure. */
+    public int firstShown() {
+        List<Row> rows = diagram.rows();
+        return IntStream.range(0, rows.size())
+                .filter(step -> rows.get(step).isCause())
+                .findFirst()
+                .orElse(rows.size() - 1);
+    }
+
+    /** The lines of the learner's code that the steps name, the latest first. */
+    public List<SourceLine> lines() {
+        List<Row> rows = new ArrayList<>(diagram.rows());
+        Collections.reverse(rows);
+        return rows.stream().flatMap(row -> row.source().stream()).distinct().toList();
+    }
+
+    /** Translated, and without the parts of names that only make them unique. */
+    public static String brief(String text) {
+        return ExampleText.brief(text);
+    }
+
+    public static String cssClass(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static String resource(String name) {
+        try (InputStream in = FailurePage.class.getResourceAsStream(name)) {
+            // A browser hashes the script with these line ends, whatever a checkout has.
+            return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8).replace("\r\n", "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The page's policy lets only its own script run. */
+    public static String scriptHash() {
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("SHA-256")
+                            .digest(resource("failure.js").getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

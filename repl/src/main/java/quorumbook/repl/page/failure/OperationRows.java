@@ -1,0 +1,65 @@
+package quorumbook.repl.page.failure;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Outcome;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.failure.Mark.Shape;
+
+/** Draws the operations of a scripted trial. There may be thousands, so similar ones between two other steps share a row. */
+final class OperationRows {
+    private final Episode episode;
+    private final Map<Long, Event.Invoked> invoked = new HashMap<>();
+    private final Map<Group, List<Event.Ended>> groups = new LinkedHashMap<>();
+
+    /** @param isNamed whether the check names these operations */
+    private record Group(String client, String target, Shape shape, String reply, boolean isNamed) {}
+
+    OperationRows(Episode episode) {
+        this.episode = episode;
+    }
+
+    /** Whether the event belongs to an operation. */
+    boolean accept(Event event) {
+        if (event instanceof Event.Invoked begin) {
+            invoked.put(begin.operation(), begin);
+        } else if (event instanceof Event.Ended end) {
+            Optional.ofNullable(invoked.get(end.operation()))
+                    .ifPresent(begin -> groups.computeIfAbsent(group(begin, end), key -> new ArrayList<>())
+                            .add(end));
+        }
+        return event instanceof Event.Invoked || event instanceof Event.Ended;
+    }
+
+    private Group group(Event.Invoked begin, Event.Ended end) {
+        boolean isNamed = episode.named().contains(begin) || episode.named().contains(end);
+        String target = begin.request().what() + " " + begin.request().target();
+        if (end.outcome() instanceof Outcome.Failed failed) {
+            return new Group(begin.client(), target, Shape.ERROR_REPLY, failed.error(), isNamed);
+        }
+        return end.outcome() instanceof Outcome.Unknown unknown
+                ? new Group(begin.client(), target, Shape.LOST_REPLY, unknown.error(), isNamed)
+                : new Group(begin.client(), target, Shape.REPLY, Texts.of("acknowledged"), isNamed);
+    }
+
+    void flushTo(List<Row> rows) {
+        groups.forEach((group, ends) -> {
+            Lane client = Lane.program(group.client());
+            String first = String.valueOf(
+                    Objects.requireNonNull(invoked.get(ends.get(0).operation())).request());
+            String request = ends.size() == 1 ? first : Texts.of("{0} and {1} more", first, ends.size() - 1);
+            Row row = Row.of(
+                    ends.get(ends.size() - 1),
+                    new Mark(Shape.REQUEST, client, episode.server(), request),
+                    new Mark(group.shape(), episode.server(), client, group.reply()));
+            rows.add(group.isNamed() ? row.asCause() : row);
+        });
+        groups.clear();
+    }
+}

@@ -1,0 +1,106 @@
+package quorumbook.repl.page.failure;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.lang.model.SourceVersion;
+import quorumbook.labs.output.SourceLine;
+
+/** The learner's source, and the lines in it that steps refer to. A line is marked only if its text is the recorded one. */
+public final class SourcePanel {
+    /** Only for colours, so a block comment counts by the stars that begin its lines. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "(?<comment>//.*|^\\s*+/?\\*.*)|(?<string>\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?<word>\\w++)");
+
+    private static final int MAX_COLOURED_LINE = 400;
+
+    private final List<Listing> listings;
+
+    /** @param id the beginning of the ids of its lines */
+    public record Listing(String id, String name, List<String> lines) {}
+
+    /** @param style a CSS class, or empty */
+    public record Token(String style, String text) {}
+
+    private record Place(Listing listing, int line) {}
+
+    /** @param files the first that has a line counts; if none has any, the first is shown */
+    SourcePanel(List<SourceFile> files, List<SourceLine> lines) {
+        List<Listing> all = IntStream.range(0, files.size())
+                .mapToObj(index -> new Listing(
+                        "f" + index + "-",
+                        files.get(index).name(),
+                        files.get(index).text().lines().toList()))
+                .filter(listing -> !listing.lines().isEmpty())
+                .toList();
+        List<Listing> used = lines.stream()
+                .distinct()
+                .flatMap(line -> find(all, line).stream())
+                .map(Place::listing)
+                .distinct()
+                .toList();
+        listings = used.isEmpty() ? all.stream().limit(1).toList() : used;
+    }
+
+    public List<Listing> listings() {
+        return listings;
+    }
+
+    /** The ids of those that are found, separated by spaces. */
+    public String ids(List<SourceLine> lines) {
+        return lines.stream()
+                .flatMap(line -> find(listings, line).stream())
+                .map(place -> place.listing().id() + place.line())
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Typed code has no line numbers, so its line is found if no other has the same text. */
+    private static Optional<Place> find(List<Listing> listings, SourceLine wanted) {
+        Optional<Place> numbered = listings.stream()
+                .filter(listing -> has(listing, wanted.line(), wanted))
+                .map(listing -> new Place(listing, wanted.line()))
+                .findFirst();
+        return numbered.or(() -> listings.stream()
+                .sorted(Comparator.comparing(listing -> !listing.name().equals(wanted.file())))
+                .map(listing -> IntStream.rangeClosed(1, listing.lines().size())
+                        .filter(line -> has(listing, line, wanted))
+                        .mapToObj(line -> new Place(listing, line))
+                        .toList())
+                .filter(places -> places.size() == 1)
+                .map(places -> places.get(0))
+                .findFirst());
+    }
+
+    /** A long line is recorded without its end. */
+    private static boolean has(Listing listing, int line, SourceLine wanted) {
+        if (line < 1 || line > listing.lines().size() || wanted.text().isEmpty()) {
+            return false;
+        }
+        String text = listing.lines().get(line - 1).strip();
+        return wanted.text().endsWith("…")
+                ? text.startsWith(wanted.text().substring(0, wanted.text().length() - 1))
+                : text.equals(wanted.text());
+    }
+
+    public static List<Token> tokens(String line) {
+        List<Token> tokens = new ArrayList<>();
+        int done = 0;
+        Matcher found = TOKEN.matcher(line.length() > MAX_COLOURED_LINE ? "" : line);
+        while (found.find()) {
+            String style = found.group("comment") != null ? "comment" : found.group("word") == null ? "string" : "keyword";
+            if (!style.equals("keyword") || SourceVersion.isKeyword(found.group())) {
+                tokens.add(new Token("", line.substring(done, found.start())));
+                tokens.add(new Token(style, found.group()));
+                done = found.end();
+            }
+        }
+        tokens.add(new Token("", line.substring(done)));
+        return tokens;
+    }
+}

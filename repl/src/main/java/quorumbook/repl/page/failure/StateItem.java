@@ -1,0 +1,19 @@
+package quorumbook.repl.page.failure;
+
+import java.util.List;
+
+/** A znode, a record or a committed offset, as the state panel shows it. Texts that it lacks are empty. */
+public record StateItem(Kind kind, int depth, String name, String value, List<Tag> tags) {
+    public enum Kind {
+        ZNODE,
+        /** A path that is watched, and has no znode. */
+        ABSENT,
+        PARTITION,
+        RECORD,
+        ABORTED,
+        COMMITTED_OFFSET
+    }
+
+    /** @param style a CSS class */
+    public record Tag(String style, String text) {}
+}

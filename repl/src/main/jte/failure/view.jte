@@ -1,0 +1,25 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.page.failure.FailurePage
+@param FailurePage page
+!{int steps = page.diagram().rows().size();}
+<section class="failure" aria-label="${Texts.of("The failing case")}" data-first="${page.firstShown()}" data-text-step="${Texts.of("Step {0} of {1}")}">
+    <div class="verdict">
+        <h2><b role="img" aria-label="${Texts.of("This does not hold:")}">✗</b> <span>${Texts.of(page.check().claim())}</span></h2>
+        <dl>
+            <dt>${Texts.of("expected")}</dt><dd>${page.check().expected()}</dd>
+            <dt>${Texts.of("actual")}</dt><dd>${page.check().actual()}</dd>
+        </dl>
+    </div>
+    @template.failure.diagram(page)
+    <div class="beside">
+        @template.failure.source(page.source())
+        @template.failure.state(page)
+    </div>
+    <div class="controls" hidden>
+        <button type="button" data-by="${-steps}" aria-keyshortcuts="Home">${Texts.of("Start")}</button>
+        <button type="button" data-by="-1" aria-keyshortcuts="ArrowLeft">${Texts.of("← Back")}</button>
+        <button type="button" data-by="1" aria-keyshortcuts="ArrowRight">${Texts.of("Forward →")}</button>
+        <input type="range" min="0" max="${steps - 1}" aria-label="${Texts.of("Step")}">
+        <output></output>
+    </div>
+</section>

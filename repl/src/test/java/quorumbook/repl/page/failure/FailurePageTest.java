@@ -1,0 +1,117 @@
+package quorumbook.repl.page.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static quorumbook.repl.page.failure.Cases.at;
+import static quorumbook.repl.page.failure.Cases.request;
+import static quorumbook.repl.page.failure.Cases.write;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.observe.Write;
+import quorumbook.labs.output.SourceLine;
+
+class FailurePageTest {
+    private static List<String> shapes(FailurePage page) {
+        return page.diagram().rows().stream()
+                .map(row -> row.marks().stream().map(Mark::shape).toList().toString())
+                .toList();
+    }
+
+    @Test
+    void aLostReplyAndTheWritesOfOtherClientsAreArrows() {
+        assertThat(shapes(Cases.lock("n-")))
+                .containsExactly(
+                        "[REQUEST, LOST_REPLY]",
+                        "[DISTURBANCE, REQUEST]",
+                        "[REQUEST, REPLY]",
+                        "[REQUEST, REPLY]",
+                        "[REQUEST]",
+                        "[WATCH_EVENT]",
+                        "[NOTE]",
+                        "[VIOLATION]");
+    }
+
+    @Test
+    void aLostRequestHasNoReplyAndSetsNoWatch() {
+        FailurePage page = Cases.page(
+                List.of(
+                        request(10, "copy 1", "exists", "/lock", "", 3),
+                        Cases.lab(11, Event.Intervention.DISCONNECTION, "this request is lost")),
+                List.of(write(1, Write.Kind.CREATE, "", "/lock", 0, "")),
+                "");
+
+        assertThat(shapes(page)).startsWith("[LOST_REQUEST]");
+        assertThat(Cases.states(page)).containsOnly("[/lock]");
+    }
+
+    @Test
+    void eachStepHasItsOwnZnodesInTheOrderOfTheirCreation() {
+        String first = "/lock, n-1[ephemeral, owner copy 1]";
+        String other = ", other[ephemeral, owner another client";
+        String last = ", n-3[ephemeral, owner copy 1]";
+
+        assertThat(Cases.states(Cases.lock("n-")))
+                .startsWith(
+                        "[" + first + "]",
+                        "[" + first + other + "]]",
+                        "[" + first + other + "]" + last + "]",
+                        "[" + first + other + ", watched by copy 1]" + last + "]")
+                .endsWith("[" + first + last + "]");
+    }
+
+    @Test
+    void aCommittedOffsetStandsBeforeTheRecordThatIsReadNext() {
+        FailurePage page = Cases.page(
+                List.of(
+                        new Event.Reported(at(10), "consumer", "processed", "a"),
+                        request(20, "consumer", "commit", "", "ok", 2)),
+                List.of(
+                        write(1, Write.Kind.RECORD, "", "orders-0", 9, "a"),
+                        write(1, Write.Kind.RECORD, "", "orders-0", 10, "b"),
+                        write(20, Write.Kind.COMMIT_OFFSET, "", "orders-0", 10, "")),
+                "");
+
+        assertThat(Cases.states(page))
+                .startsWith(
+                        "[orders, partition 0, 9[consumer: processed], 10]",
+                        "[orders, partition 0, 9[consumer: processed], committed offset 10, 10]");
+    }
+
+    @Test
+    void aHistoryWithoutWritesShowsNoState() {
+        assertThat(Cases.page(List.of(request(10, "copy 1", "exists", "/lock", "found", 3)), List.of(), "")
+                        .state())
+                .isEmpty();
+    }
+
+    @Test
+    void aWrongPredictionHasNoPage() {
+        History history =
+                new History(new Given(1, Map.of()), List.of(new Event.Predicted(at(0), "leader", "zk1", Map.of())));
+
+        assertThat(FailurePage.of("zookeeper/election", history, new FailedCheck("", "", "", List.of(0)), List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void aLineIsMarkedOnlyWhereItsTextIsCertain() {
+        SourceLine numbered = new SourceLine("work", "", 3, "a();");
+        SourceLine typed = new SourceLine("work", "", 0, "b();");
+        SourceLine ambiguous = new SourceLine("work", "", 0, "a();");
+        SourceLine edited = new SourceLine("work", "", 2, "c();");
+        SourcePanel panel = new SourcePanel(SourceFile.of("", "a();\n  b();\na();"), List.of(numbered));
+
+        assertThat(panel.ids(List.of(numbered, typed))).isEqualTo("f0-3 f0-2");
+        assertThat(panel.ids(List.of(ambiguous, edited))).isEmpty();
+    }
+
+    @Test
+    void sourceFilesOfASubmissionKeepTheirOwnNamesAndLineNumbers() {
+        assertThat(SourceFile.of("", "// lock\n//// file A.java\nclass A {}\n//// file B.java\nclass B {}\n//// end of files\n/check"))
+                .containsExactly(new SourceFile("A.java", "class A {}"), new SourceFile("B.java", "class B {}"));
+    }
+}
