@@ -2,10 +2,15 @@
 @import quorumbook.repl.i18n.Translator
 @import quorumbook.repl.workbook.web.CheckView
 @param quorumbook.repl.workbook.web.PageView page
-<header id="heading" data-attempt="${page.attempt()}" data-frames="${page.frames()}" data-language="${Translator.current().language()}">
+<header id="heading" data-attempt="${page.attempt()}" data-failure="${page.failure()}" data-frames="${page.frames()}" data-language="${Translator.current().language()}">
     <h1>${page.title()}</h1>
     <code>${page.lessonId()}</code>
     <p id="obstacle">${page.obstacle()}</p>
+    <nav hidden="${page.failure().isEmpty()}">
+        <button type="button" data-view="failure">${Texts.of("The failing case")}</button>
+        <button type="button" data-view="cluster">${Texts.of("Cluster and lesson")}</button>
+        <a href="failure.html" download>${Texts.of("Save as a file")}</a>
+    </nav>
 </header>
 @if(page.stage().isPresent())
     @template.web.stage(page.stage().get())
@@ -27,7 +32,9 @@
                         <b role="img" aria-label="${claim.outcome()}">${claim.symbol()}</b>
                         <div>
                             ${claim.text()}
-                            @if(claim.frame().isPresent())
+                            @if(claim.hasCase())
+                                <button type="button" class="link" data-view="failure">${Texts.of("Step through the failing case")}</button>
+                            @elseif(claim.frame().isPresent())
                                 <button type="button" class="link" data-frame="${claim.frame().getAsLong()}">${Texts.of("Show this moment")}</button>
                             @endif
                             @if(!claim.details().isEmpty())
@@ -36,9 +43,6 @@
                                         <dt>${detail.getKey()}</dt><dd>${detail.getValue()}</dd>
                                     @endfor
                                 </dl>
-                            @endif
-                            @if(!claim.example().isEmpty())
-                                <pre tabindex="0">${claim.example()}</pre>
                             @endif
                         </div>
                     </li>

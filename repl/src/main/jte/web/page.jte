@@ -10,10 +10,13 @@
     <link rel="icon" href="data:,">
     <link rel="stylesheet" href="picture.css">
     <link rel="stylesheet" href="web.css">
+    <link rel="stylesheet" href="failure.css">
+    <script type="module" src="failure.js"></script>
     <script type="module" src="web.js"></script>
 </head>
 <body>
 @template.web.live(page)
+<div id="failure" role="main"></div>
 <footer>
     <button id="freeze" type="button" aria-keyshortcuts="F">${Texts.of("Freeze")}</button>
     <button id="back" type="button" aria-keyshortcuts="ArrowLeft">${Texts.of("← Back")}</button>

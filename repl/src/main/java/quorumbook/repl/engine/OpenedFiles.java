@@ -3,7 +3,9 @@ package quorumbook.repl.engine;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import quorumbook.labs.kit.Message;
@@ -16,7 +18,7 @@ public final class OpenedFiles {
     // Guarded by this. The latest is first.
     private final Deque<File> files = new ArrayDeque<>();
 
-    private record File(String name, List<String> lines) {}
+    private record File(String name, String text, List<String> lines) {}
 
     /** @param line counted from 1 */
     record Position(String file, int line) {}
@@ -32,10 +34,17 @@ public final class OpenedFiles {
             // Source files carry their own names and line numbers.
             return;
         }
-        files.addFirst(new File(name, text.lines().map(String::strip).toList()));
+        files.addFirst(new File(name, text.replace("\r\n", "\n"), text.lines().map(String::strip).toList()));
         if (files.size() > MAX_FILES) {
             files.removeLast();
         }
+    }
+
+    /** By their names, the latest first. */
+    public synchronized Map<String, String> texts() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        files.forEach(file -> texts.put(file.name(), file.text()));
+        return texts;
     }
 
     /** The first error of a declaration, with its file and line where those are known. */

@@ -12,7 +12,6 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
 /** The last check, with a link from each failed claim to its frame. */
@@ -20,7 +19,7 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
     /**
      * @param details label and text, such as "expected" and what was expected
      * @param frame where it failed, if that frame is kept
-     * @param example the steps of a search's failing case, or empty
+     * @param hasCase whether the page's failing case is that of this claim
      */
     public record Claim(
             String outcome,
@@ -28,10 +27,13 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
             String text,
             List<Map.Entry<String, String>> details,
             OptionalLong frame,
-            String example) {}
+            boolean hasCase) {}
 
-    /** @param ended when the check ended, for a failure that names no event */
-    static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended) {
+    /**
+     * @param ended when the check ended, for a failure that names no event
+     * @param withCase the claim whose failing case the page has
+     */
+    static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended, Optional<String> withCase) {
         String summary = switch (report.outcome()) {
             case PASS -> Texts.of("Solved");
             case FAIL -> "Not yet";
@@ -40,12 +42,12 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
         List<Claim> claims = report.judged().stream()
                 // Failures first, because the panel is small.
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
-                .map(each -> claim(report, each, frameOf(report, each, frames, ended)))
+                .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase))
                 .toList();
         return new CheckView(report.outcome().name().toLowerCase(Locale.ROOT), summary, claims);
     }
 
-    private static Claim claim(Report report, Report.Judged judged, OptionalLong frame) {
+    private static Claim claim(Report report, Report.Judged judged, OptionalLong frame, Optional<String> withCase) {
         String text = judged.check().claim();
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
@@ -55,8 +57,7 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                     text,
                     details(report, fail),
                     frame,
-                    ExampleText.of(report.history(), fail.events(), ExampleText.SCREEN_ROWS)
-                            .text());
+withCase.equals(Optional.of(text)));
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             return new Claim(
@@ -64,12 +65,11 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                     "?",
                     text,
                     List.of(Map.entry("unknown", unknown.why()), Map.entry("next", unknown.next())),
-                    OptionalLong.empty(),
-                    "");
+                    OptionalLong.empty(), false);
         }
         return verdict instanceof Verdict.Pass
-                ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), "")
-                : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), "");
+                ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), false)
+                : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), false);
     }
 
     private static List<Map.Entry<String, String>> details(Report report, Verdict.Fail fail) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The past frames of an attempt, in bounded memory. Not thread-safe. */
@@ -53,6 +54,13 @@ final class FrameBuffer {
             }
         }
         return false;
+    }
+
+    /** Of the last frame that is not later, or else of the first. */
+    Optional<ClusterState> stateAt(Instant at) {
+        return frames.stream()
+                .reduce((earlier, later) -> later.at().isAfter(at) ? earlier : later)
+                .map(Frame::state);
     }
 
     /** Oldest first. */

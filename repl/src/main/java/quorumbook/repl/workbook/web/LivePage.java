@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
@@ -17,6 +18,7 @@ import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.page.RemoteCommands;
+import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.workbook.Workbook;
 
@@ -69,6 +71,12 @@ public final class LivePage implements AutoCloseable {
         guard.install(config);
         Assets.serve(config, guard, LivePage.class, "web.css", "web.js");
         Assets.serve(config, guard, Timeline.class, "picture.css");
+        Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
+        config.routes.get(guard.path("failure"), request -> sendFailure(request, FailurePage::fragment));
+        config.routes.get(guard.path("failure.html"), request -> {
+            request.header("Content-Disposition", "attachment");
+            sendFailure(request, FailurePage::document);
+        });
         config.routes.get(guard.path(""), request -> request.html(Templates.render("web/page.jte", view())));
         config.routes.sse(
                 guard.path("events"), client -> updates.stream(client, () -> Templates.render("web/live.jte", view())));
@@ -93,6 +101,12 @@ public final class LivePage implements AutoCloseable {
 
     private PageView view() {
         return PageView.of(monitor, clicks.obstacle(), lessonHtml);
+    }
+
+    private void sendFailure(Context request, Function<FailurePage, String> html) {
+        monitor.failure()
+                .ifPresentOrElse(
+                        shown -> request.html(html.apply(shown.page())), () -> request.status(HttpStatus.NOT_FOUND));
     }
 
     /** Sends the frame with the parameter {@code id}, or the state at this moment if there is none. */

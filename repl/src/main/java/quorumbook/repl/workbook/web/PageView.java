@@ -12,6 +12,7 @@ import quorumbook.repl.workbook.Workbook;
  * What the templates need for the live page.
  *
  * @param lessonHtml already escaped; empty in the playground
+ * @param failure the id of the failing case that the page can show; empty if there is none
  * @param obstacle why clicks are off; empty if they work
  * @param attempt the id that a click sends back; 0 without servers
  * @param frames the ids of the frames that are kept, separated by commas
@@ -23,6 +24,7 @@ public record PageView(
         String lessonHtml,
         boolean hasExercise,
         Optional<CheckView> check,
+        String failure,
         String obstacle,
         long attempt,
         String frames,
@@ -37,6 +39,7 @@ public record PageView(
         OpenLesson lesson = workbook.lesson();
         AttemptSession session = workbook.session();
         boolean inPlayground = workbook.playground().isPresent();
+        Optional<LastFailure.Shown> failure = monitor.failure();
         // The page's header has the title.
         String text = inPlayground ? "" : lesson.reading().text().replaceFirst("\\A# .*\\n", "");
         return new PageView(
@@ -44,7 +47,9 @@ public record PageView(
                 inPlayground ? Texts.of("Playground") : lesson.content().title(),
                 html.of(text),
                 session.hasExercise(),
-                session.latestReport().map(report -> CheckView.of(report, frames, monitor.lastCheckEnd())),
+                session.latestReport().map(report -> CheckView.of(
+ report, frames, monitor.lastCheckEnd(), failure.map(shown -> shown.page().check().claim()))),
+ failure.map(shown -> Long.toString(shown.id())).orElse(""),
                 obstacle.orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),
                 frames.stream().map(frame -> Long.toString(frame.id())).collect(Collectors.joining(",")),

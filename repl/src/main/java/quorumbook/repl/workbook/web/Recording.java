@@ -120,10 +120,10 @@ final class Recording {
                     Caption.Kind.CHECK,
                     Texts.of("You predicted {0}: {1}", predicted.question(), predicted.answer()));
         } else if (event instanceof Event.Reported report) {
-            note(
-                    report.at(),
-                    Caption.Kind.DATA,
-                    Texts.of("{0} reported {1} {2}", report.worker(), report.what(), report.value()));
+            String text = Texts.of("{0} reported {1} {2}", report.worker(), report.what(), report.value());
+            // The reports of a search's case arrive after its clean-up.
+            frames.stateAt(report.at())
+                    .ifPresent(then -> frames.add(report.at(), List.of(new Caption(Caption.Kind.DATA, text)), then));
         } else if (event instanceof Event.PartitionSeen seen) {
             seenByCheck.put(seen.topic() + "-" + seen.partition(), sight(seen));
             updatePartitions(List.copyOf(seenByCheck.values()), seen.at(), List.of());

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -76,12 +77,15 @@ public record StageView(
 
     private static List<EventLine> events(List<Frame> frames, long shown, Mode mode) {
         List<Frame> captioned =
-                frames.stream().filter(frame -> !frame.captions().isEmpty()).toList();
+                new ArrayList<>(frames.stream().filter(frame -> !frame.captions().isEmpty()).toList());
         int until =
                 (int) captioned.stream().filter(frame -> frame.id() <= shown).count();
+        captioned.subList(Math.min(captioned.size(), until + LATER_FRAMES), captioned.size()).clear();
+        // Frames are in the order in which their events became known, and a search tells of a case only after it.
+        captioned.sort(Comparator.comparing(Frame::at));
         List<EventLine> lines = new ArrayList<>();
         List<Caption> newer = List.of();
-        for (int at = Math.min(captioned.size(), until + LATER_FRAMES) - 1;
+        for (int at = captioned.size() - 1;
                 at >= 0 && lines.size() < MAX_EVENTS;
                 at--) {
             Frame frame = captioned.get(at);

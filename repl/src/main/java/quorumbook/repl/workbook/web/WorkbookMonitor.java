@@ -30,6 +30,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private final Workbook workbook;
     private final Runnable onChange;
     private final RequestGate gate = new RequestGate();
+    private final LastFailure lastFailure = new LastFailure();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
     private volatile Optional<AttemptMonitor> current = Optional.empty();
@@ -53,6 +54,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
             current = Optional.of(
                     monitor(session, attempt.get(), session.historyForDisplay().events()));
         }
+        lastFailure.update(session);
         workbook.host().onCheck(this);
         repeat("workbook", WORKBOOK_GAP, this::follow);
         repeat("files", FILES_GAP, this::pollFiles);
@@ -68,6 +70,11 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     /** Empty in a lesson without servers, and while they start. */
     Optional<AttemptMonitor> attempt() {
         return current.filter(monitor -> monitor.session().equals(workbook.session()) && monitor.isCurrent());
+    }
+
+    /** Empty unless the last check of the open lesson has failed, and has a page. */
+    Optional<LastFailure.Shown> failure() {
+        return lastFailure.of(workbook.session());
     }
 
     boolean isChecking() {
@@ -173,6 +180,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         Instant now = Instant.now();
         lastCheckEnd = Optional.of(now);
         current.ifPresent(monitor -> monitor.recording().note(now, Caption.Kind.CHECK, "The check ended"));
+        lastFailure.update(workbook.session());
         gate.open();
     }
 

@@ -11,6 +11,8 @@ let connected = false;
 /** Counts changes of what is shown, so that a slow response cannot replace a later one. */
 let request = 0;
 let messageTimer;
+/** The id of the failing case that is shown or being loaded; empty if there is none. */
+let failure = '';
 
 const frames = () => byId('heading').dataset.frames.split(',').filter(Boolean).map(Number);
 
@@ -113,6 +115,20 @@ function step(direction) {
 
 const toggleFreeze = () => frozenAt === null ? freeze() : goLive();
 
+/** A new failing case becomes the main view. failure.js steps through it. */
+async function updateFailure() {
+  const id = byId('heading').dataset.failure;
+  if (id === failure) return;
+  failure = id;
+  const html = id && await fetch('failure').then(response => response.ok ? response.text() : '', () => '');
+  if (id !== failure) return;
+  byId('failure').replaceChildren(parse(html));
+  document.body.dataset.view = html ? 'failure' : 'cluster';
+  if (html) byId('failure').firstElementChild.dispatchEvent(new Event('failure-added', { bubbles: true }));
+  // The next update tries again.
+  else failure = '';
+}
+
 function closeMenu(server) {
   server.open = false;
   server.querySelector('summary').focus();
@@ -136,10 +152,11 @@ document.addEventListener('click', ({ target }) => {
   const button = target.closest('button');
   if (button?.dataset.verb) act(button);
   else if (button?.dataset.frame) freeze(Number(button.dataset.frame));
+  else if (button?.dataset.view) document.body.dataset.view = button.dataset.view;
 });
 
 document.addEventListener('keydown', event => {
-  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  if (event.altKey || event.ctrlKey || event.metaKey || document.body.dataset.view === 'failure') return;
   const menu = document.querySelector('.server[open]');
   const moveInMenu = by => {
     const buttons = [...menu.querySelectorAll('button[aria-disabled="false"]')];
@@ -182,6 +199,7 @@ function onUpdate({ data }) {
   if (lessonText().textContent !== text) lessonText().scrollTop = 0;
   // The footer and this script's texts come with the whole page only.
   if (byId('heading').dataset.language !== document.documentElement.lang) location.reload();
+  updateFailure();
   if (frozenAt === null || attempt !== byId('heading').dataset.attempt) goLive();
   else updateControls();
 }

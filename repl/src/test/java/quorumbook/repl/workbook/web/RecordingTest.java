@@ -76,6 +76,23 @@ class RecordingTest {
     }
 
     @Test
+    void anEventThatBecomesKnownLateIsListedAndDrawnAtItsOwnTime() {
+        observe(0, 7, Role.LEADER);
+        done(41_700, 1, "killed");
+        recording.happened(new Event.Reported(at(38_400), "copy 1", "acquired", ""));
+        recording.happened(new Event.Phase(at(41_200), "next"));
+
+        assertThat(stage(42_000, StageView.Mode.LIVE).events())
+                .extracting(line -> line.caption().text().strip())
+                .containsExactly("zk1 killed", "Check: next", "copy 1 reported acquired");
+        assertThat(recording.frames())
+                .filteredOn(frame -> frame.at().equals(at(38_400)))
+                .singleElement()
+                .extracting(Frame::state)
+                .isEqualTo(recording.frames().get(0).state());
+    }
+
+    @Test
     void eachStepOfAnElectionIsAFrameAndVotesAreDrawnUntilTheVoterServes() {
         observe(0, 7, Role.FOLLOWER, Role.FOLLOWER, Role.LEADER);
         done(100, 3, "killed");
@@ -232,11 +249,11 @@ class RecordingTest {
                         new Report.Judged(check, Verdict.fail("up", "down", "/cluster"))),
                 history);
 
-        assertThat(CheckView.of(report, recording.frames(), Optional.of(at(1_000)))
+        assertThat(CheckView.of(report, recording.frames(), Optional.of(at(1_000)), Optional.empty())
                         .claims())
                 .extracting(CheckView.Claim::frame)
                 .containsExactly(OptionalLong.of(2), OptionalLong.of(3));
-        assertThat(CheckView.of(report, List.of(), Optional.empty()).claims())
+        assertThat(CheckView.of(report, List.of(), Optional.empty(), Optional.empty()).claims())
                 .allMatch(claim -> claim.frame().isEmpty());
     }
 }
