@@ -12,6 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
@@ -27,13 +29,18 @@ import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.CheckResults;
+import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.SubmissionText;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.failure.SourceFile;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.GraderLevel;
+import quorumbook.repl.workbook.IdePasses;
+import quorumbook.repl.workbook.Journal;
 
 /** Runs a submission on a fresh cluster and judges what it leaves. */
 @Command(
@@ -65,6 +72,12 @@ final class CheckCli implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Also write each check's verdict to this properties file.")
     private Optional<Path> results = Optional.empty();
+
+    @Option(
+            names = "--page",
+            paramLabel = "FILE",
+            description = "If a program fails, write the failing case to this HTML file, to step through in a browser.")
+    private Optional<Path> page = Optional.empty();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -113,16 +126,53 @@ final class CheckCli implements Callable<Integer> {
             screen.stream(
                     Screen.Stream.ERR, GraderLevel.warning(book, id, submission).translatedText());
             screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
-            results.ifPresent(target -> writeResults(examined.report(), target));
+            writeFiles(examined.report(), submission, screen);
+            if (examined.report().outcome() == Verdict.Outcome.PASS && isTestOfIde()) {
+                recordPass(book, id, screen);
+            }
             return examined.report().outcome().exitCode();
         }
     }
 
-    private void writeResults(Report report, Path target) {
+    private void writeFiles(Report report, String submission, Screen screen) {
+        String name = file.map(each -> String.valueOf(each.getFileName())).orElse("");
+        Optional<FailurePage> failure = page.flatMap(any -> FailurePage.of(report, SourceFile.of(name, submission)));
+        Optional<Path> written = page.filter(any -> failure.isPresent());
+        Path target = Path.of("");
         try {
-            CheckResults.write(report, target);
+            if (written.isPresent()) {
+                target = written.get();
+                AtomicFiles.write(target, failure.orElseThrow().document());
+                screen.show(Page.of(Span.plain(CheckResults.pageNote(target))));
+            } else if (page.isPresent() && report.outcome() == Verdict.Outcome.FAIL) {
+                screen.show(Page.of(Span.faint("No page was written, because this failure has no steps of a program.")));
+            }
+            if (results.isPresent()) {
+                target = results.get();
+                CheckResults.write(report, written, target);
+            }
         } catch (IOException e) {
             throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, Submission.why(e)));
+        }
+    }
+
+    /** The tests of every release's projects call this command in the same way. */
+    private boolean isTestOfIde() {
+        return results.isPresent() && file.flatMap(IdeProject::around).isPresent();
+    }
+
+    private static void recordPass(Book book, LessonId id, Screen screen) {
+        Places usual = Places.ofThisUser();
+        Path journal = book.course()
+                .map(course -> usual.forCourse(course.name()))
+                .orElse(usual)
+                .journal();
+        try {
+            IdePasses.record(Journal.at(journal), id);
+        } catch (IOException e) {
+            screen.stream(
+                    Screen.Stream.ERR,
+                    Message.of("{0}\n", Message.of("Cannot write {0} ({1}).", journal, Submission.why(e))));
         }
     }
 

@@ -5,24 +5,55 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.Report;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.repl.attempt.command.Verdicts;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.page.failure.FailurePage;
 
 /** Writes a report for the generated JUnit tests, as a properties file, which they can read without a library. */
 public final class CheckResults {
+    private static final int MAX_FRAMES = 10;
+
     private CheckResults() {}
 
-    public static void write(Report report, Path file) throws IOException {
+    /** @param page where the page of the first failure that has one was written */
+    public static void write(Report report, Optional<Path> page, Path file) throws IOException {
         Map<String, String> values = new HashMap<>();
         values.put(
                 "checks",
                 report.judged().stream().map(each -> each.check().id()).collect(Collectors.joining(",")));
+        Optional<String> link = page.map(each -> Translator.current().text(pageNote(each)));
         for (Report.Judged each : report.judged()) {
+            String id = each.check().id();
             Report alone = new Report(report.lab(), report.seed(), List.of(each), report.history());
-            values.put(each.check().id() + ".verdict", each.verdict().word());
-            values.put(each.check().id() + ".message", Verdicts.claims(alone).translatedText());
+            values.put(id + ".verdict", each.verdict().word());
+            values.put(id + ".claim", Translator.current().text(Message.of(each.check().claim())));
+            values.put(id + ".message", Verdicts.claims(alone).translatedText());
+            Optional<FailurePage> failure = FailurePage.of(alone, List.of());
+            if (failure.isPresent()) {
+                values.put(id + ".frames", frames(failure.get().lines()));
+                link.ifPresent(text -> values.put(id + ".page", text));
+                link = Optional.empty();
+            }
         }
         IdeProject.store(file, values);
+    }
+
+    /** Terminals and IDEs make a link of the address. */
+    public static String pageNote(Path page) {
+        return Message.of("Step through the failing case: {0}", page.toAbsolutePath().normalize().toUri());
+    }
+
+    private static String frames(List<SourceLine> lines) {
+        return lines.stream()
+                .filter(line -> line.line() > 0 && line.file().endsWith(JavaFile.SUFFIX))
+                .limit(MAX_FRAMES)
+                .map(line -> (line.method().isEmpty() ? "<init>" : line.method()) + "\t" + line.file() + "\t" + line.line())
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -11,9 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.i18n.Paragraphs;
@@ -30,6 +32,14 @@ public record IdeProject(Path folder) {
 
     /** How many solution classes were written, and how many were there already. */
     public record Written(int created, int kept) {}
+
+    /** The project that has this file among its sources. */
+    public static Optional<IdeProject> around(Path file) {
+        return Stream.iterate(file.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .map(IdeProject::new)
+                .filter(IdeProject::exists)
+                .findFirst();
+    }
 
     public boolean exists() {
         return Files.isRegularFile(ours("project.properties"));
@@ -70,7 +80,8 @@ public record IdeProject(Path folder) {
         create(".gitignore", "gitignore", values);
         create("src/main/resources/simplelogger.properties", "simplelogger", values);
         create(WORKBOOK, "Workbook", values);
-        create("src/test/java/quorumbook/Checks.java", "Checks", values);
+        // The tests of an older project keep their Checks.java, which has other methods.
+        create("src/test/java/quorumbook/CheckRun.java", "CheckRun", values);
         List<SolutionClass> solutions = solutions(book);
         int created = 0;
         for (SolutionClass solution : solutions) {

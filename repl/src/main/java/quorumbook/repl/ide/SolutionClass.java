@@ -11,6 +11,7 @@ import javax.lang.model.SourceVersion;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
+import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.repl.engine.Preload;
 import quorumbook.repl.input.Language;
@@ -31,9 +32,33 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
 
     /** Without a suffix. A grader finds the exercise by this name. */
     String name() {
-        return identifier(Pattern.compile("(?:^|-)(.)")
-                .matcher(lab.id().name())
-                .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT)));
+        return camelCase("-" + lab.id().name());
+    }
+
+    private static String camelCase(String id) {
+        return identifier(
+                Pattern.compile("-(.)").matcher(id).replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT)));
+    }
+
+    /** One method for each check, because Maven and IDEs name a dynamic test by its number. */
+    private String tests() {
+        String template = """
+
+                    @Test
+                    @Order(%1$s)
+                    @DisplayName("%2$s")
+                    void %3$s() {
+                        run.assertPasses("%2$s");
+                    }
+                """;
+        List<String> ids = checkIds();
+        return ids.stream()
+                .map(id -> template.formatted(ids.indexOf(id) + 1, id, camelCase(id)))
+                .collect(Collectors.joining());
+    }
+
+    private List<String> checkIds() {
+        return lab.checks().stream().map(Check::id).toList();
     }
 
     private static String identifier(String name) {
@@ -56,7 +81,11 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
                 "members",
                 members(),
                 "calls",
-                sampleCalls());
+                sampleCalls(),
+                "tests",
+                tests(),
+                "checks",
+                checkIds().stream().map(id -> "\n                \"" + id + "\"").collect(Collectors.joining(",")));
     }
 
     private String imports() {

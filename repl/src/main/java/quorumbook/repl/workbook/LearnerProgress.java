@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
@@ -42,6 +43,18 @@ final class LearnerProgress {
     }
 
     Standing standing() {
+        return standing;
+    }
+
+    /** With what has passed in an IDE since the journal was read. */
+    Standing currentStanding() {
+        try {
+            if (journal.isPresent()) {
+                standing.addNewIdePasses(journal.get().read());
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(LearnerProgress.class).debug("The journal was not read again.", e);
+        }
         return standing;
     }
 

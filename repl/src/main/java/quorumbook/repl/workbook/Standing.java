@@ -12,6 +12,7 @@ import java.util.Set;
 public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
+    private final Set<Journal.Entry> idePasses = new HashSet<>();
     private Optional<String> latest = Optional.empty();
     private boolean followsCorePath;
 
@@ -59,10 +60,20 @@ public final class Standing {
         return new Journal.Entry(Instant.now(), kind, lesson, words);
     }
 
+    void addNewIdePasses(List<Journal.Entry> journal) {
+        journal.stream()
+                .filter(entry -> IdePasses.isOne(entry) && !idePasses.contains(entry))
+                .forEachOrdered(this::add);
+    }
+
     void add(Journal.Entry entry) {
         Lesson was = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
         lessons.put(entry.lesson(), after(was, entry));
-        latest = Optional.of(entry.lesson());
+        if (IdePasses.isOne(entry)) {
+            idePasses.add(entry);
+        } else {
+            latest = Optional.of(entry.lesson());
+        }
         if (entry.kind().equals("path")) {
             followsCorePath = entry.words().equals("core");
         }

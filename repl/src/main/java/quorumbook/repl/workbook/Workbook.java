@@ -66,7 +66,7 @@ public final class Workbook implements AutoCloseable {
     }
 
     public Standing standing() {
-        return data.progress().standing();
+        return data.progress().currentStanding();
     }
 
     public Solutions solutions() {

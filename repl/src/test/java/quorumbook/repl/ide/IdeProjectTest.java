@@ -90,6 +90,21 @@ class IdeProjectTest {
     }
 
     @Test
+    void eachCheckIsATestMethodOfItsOwnName() throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "-cp", System.getProperty("java.class.path"), "-proc:none", "-encoding", "UTF-8", "-d", temporary.toString()));
+        arguments.addAll(sources("src"));
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
+
+        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        assertThat(Files.readString(folder.resolve("src/test/java/zookeeper/LockTest.java")))
+                .containsPattern("void oneHolderAtATime\\(\\) \\{\\s+run.assertPasses\\(\"one-holder-at-a-time\"\\)");
+        assertThat(IdeProject.around(lock)).contains(new IdeProject(folder));
+    }
+
+    @Test
     void writingAgainAddsOnlyWhatIsMissing() throws IOException {
         Files.writeString(lock, "mine");
         Files.delete(lock.resolveSibling("MembershipSolution.java"));

@@ -1,0 +1,31 @@
+package quorumbook.repl.workbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.CapturingScreen;
+
+class IdePassesTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void anOpenWorkbookCountsAPassOnceAndStaysAtItsLesson() throws IOException {
+        Journal journal = Journal.at(folder.resolve("progress.journal"));
+        LearnerProgress progress = LearnerProgress.of(Optional.of(journal), new CapturingScreen("unused"));
+        progress.write("opened", LessonId.of("zookeeper/tree"), "7");
+
+        IdePasses.record(journal, LessonId.of("zookeeper/lock"));
+        progress.currentStanding();
+
+        Standing.Lesson passed = new Standing.Lesson(0, 0, Standing.Mark.PASSED, 1, 0);
+        assertThat(progress.currentStanding().lesson("zookeeper/lock")).contains(passed);
+        assertThat(Standing.of(journal.read()).lesson("zookeeper/lock")).contains(passed);
+        assertThat(Standing.of(journal.read()).latest()).contains("zookeeper/tree");
+    }
+}
