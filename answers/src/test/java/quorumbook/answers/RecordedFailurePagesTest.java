@@ -47,7 +47,8 @@ class RecordedFailurePagesTest {
     }
 
     private static void assertMarksItsLine(FailurePage page, Row row) {
-        if (row.source().stream().anyMatch(line -> line.line() > 0 && !line.text().isEmpty())) {
+        if (row.source().stream()
+                .anyMatch(line -> line.line() > 0 && !line.text().isEmpty())) {
             assertThat(page.source().ids(row.source())).as(row.toString()).isNotEmpty();
         }
     }

@@ -47,6 +47,7 @@ final class CaseEnd {
 
     synchronized CaseResult finish(Injector injector, TrialOutput output, CaseData data) {
         over = true;
-        return new CaseResult(injector.trace(), injector.reachedAll(), failure, check, error, output, data::writesUntil);
+        return new CaseResult(
+                injector.trace(), injector.reachedAll(), failure, check, error, output, data::writesUntil);
     }
 }

@@ -52,7 +52,8 @@ public final class WriteTimes {
     public List<Write> ofKafka(List<Write> writes) {
         return writes.stream()
                 .filter(this::isBeforeFailure)
-                .map(write -> write.at(shownBy(write, event -> event instanceof Event.Requested request && request.ok())))
+                .map(write ->
+                        write.at(shownBy(write, event -> event instanceof Event.Requested request && request.ok())))
                 .toList();
     }
 

@@ -30,7 +30,7 @@ class CaseBatchTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TrialOutput(Clock.systemUTC()),
- failure -> new Event.WritesSeen(Instant.EPOCH, List.of(), List.of()));
+                failure -> new Event.WritesSeen(Instant.EPOCH, List.of(), List.of()));
     }
 
     private static boolean await(BooleanSupplier condition) {

@@ -33,7 +33,8 @@ class TopicWritesTest {
 
     private static SimpleRecord commit(long millis, String topic, long offset) {
         ByteBuffer key = ByteBuffer.allocate(64).putShort((short) 1);
-        List.of("billing", topic).forEach(text -> key.putShort((short) text.length()).put(text.getBytes(UTF_8)));
+        List.of("billing", topic)
+                .forEach(text -> key.putShort((short) text.length()).put(text.getBytes(UTF_8)));
         ByteBuffer value = ByteBuffer.allocate(10).putShort((short) 3).putLong(offset);
         return new SimpleRecord(millis, key.putInt(0).flip(), value.flip());
     }

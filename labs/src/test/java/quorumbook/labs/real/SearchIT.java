@@ -76,7 +76,9 @@ class SearchIT {
         Counter lab = new Counter(SearchIT::rivalWrites);
         try (Attempt attempt = Attempt.begin(lab, servers.cluster(), SEEDS.incrementAndGet())) {
             attempt.bench()
-                    .lend(new InThisJvm((zk, path, log) -> overwrite(zk, path), attempt.bench().clock()));
+                    .lend(new InThisJvm(
+                            (zk, path, log) -> overwrite(zk, path),
+                            attempt.bench().clock()));
             attempt.check();
             History history = attempt.check().history();
 

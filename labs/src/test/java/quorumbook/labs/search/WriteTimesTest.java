@@ -68,8 +68,12 @@ class WriteTimesTest {
     @Test
     void aCommitIsNotShownAtTheReportBeforeIt() {
         WriteTimes times = new WriteTimes(List.of(
-                new Event.Reported(at(5_100), "copy", "processed", "a"), request(5_800, "commit", true), failure(9_000)));
+                new Event.Reported(at(5_100), "copy", "processed", "a"),
+                request(5_800, "commit", true),
+                failure(9_000)));
 
-        assertThat(times.ofKafka(write(5, "", "orders-0"))).extracting(Write::at).containsExactly(at(5_800));
+        assertThat(times.ofKafka(write(5, "", "orders-0")))
+                .extracting(Write::at)
+                .containsExactly(at(5_800));
     }
 }

@@ -145,7 +145,8 @@ final class CheckCli implements Callable<Integer> {
                 AtomicFiles.write(target, failure.orElseThrow().document());
                 screen.show(Page.of(Span.plain(CheckResults.pageNote(target))));
             } else if (page.isPresent() && report.outcome() == Verdict.Outcome.FAIL) {
-                screen.show(Page.of(Span.faint("No page was written, because this failure has no steps of a program.")));
+                screen.show(
+                        Page.of(Span.faint("No page was written, because this failure has no steps of a program.")));
             }
             if (results.isPresent()) {
                 target = results.get();

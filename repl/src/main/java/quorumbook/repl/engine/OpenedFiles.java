@@ -34,7 +34,10 @@ public final class OpenedFiles {
             // Source files carry their own names and line numbers.
             return;
         }
-        files.addFirst(new File(name, text.replace("\r\n", "\n"), text.lines().map(String::strip).toList()));
+        files.addFirst(new File(
+                name,
+                text.replace("\r\n", "\n"),
+                text.lines().map(String::strip).toList()));
         if (files.size() > MAX_FILES) {
             files.removeLast();
         }

@@ -32,7 +32,9 @@ public final class CheckResults {
             String id = each.check().id();
             Report alone = new Report(report.lab(), report.seed(), List.of(each), report.history());
             values.put(id + ".verdict", each.verdict().word());
-            values.put(id + ".claim", Translator.current().text(Message.of(each.check().claim())));
+            values.put(
+                    id + ".claim",
+                    Translator.current().text(Message.of(each.check().claim())));
             values.put(id + ".message", Verdicts.claims(alone).translatedText());
             Optional<FailurePage> failure = FailurePage.of(alone, List.of());
             if (failure.isPresent()) {
@@ -46,14 +48,17 @@ public final class CheckResults {
 
     /** Terminals and IDEs make a link of the address. */
     public static String pageNote(Path page) {
-        return Message.of("Step through the failing case: {0}", page.toAbsolutePath().normalize().toUri());
+        return Message.of(
+                "Step through the failing case: {0}",
+                page.toAbsolutePath().normalize().toUri());
     }
 
     private static String frames(List<SourceLine> lines) {
         return lines.stream()
                 .filter(line -> line.line() > 0 && line.file().endsWith(JavaFile.SUFFIX))
                 .limit(MAX_FRAMES)
-                .map(line -> (line.method().isEmpty() ? "<init>" : line.method()) + "\t" + line.file() + "\t" + line.line())
+                .map(line ->
+                        (line.method().isEmpty() ? "<init>" : line.method()) + "\t" + line.file() + "\t" + line.line())
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -36,8 +36,9 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
     }
 
     private static String camelCase(String id) {
-        return identifier(
-                Pattern.compile("-(.)").matcher(id).replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT)));
+        return identifier(Pattern.compile("-(.)")
+                .matcher(id)
+                .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT)));
     }
 
     /** One method for each check, because Maven and IDEs name a dynamic test by its number. */
@@ -85,7 +86,9 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
                 "tests",
                 tests(),
                 "checks",
-                checkIds().stream().map(id -> "\n                \"" + id + "\"").collect(Collectors.joining(",")));
+                checkIds().stream()
+                        .map(id -> "\n                \"" + id + "\"")
+                        .collect(Collectors.joining(",")));
     }
 
     private String imports() {

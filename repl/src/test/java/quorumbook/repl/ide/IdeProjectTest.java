@@ -92,7 +92,13 @@ class IdeProjectTest {
     @Test
     void eachCheckIsATestMethodOfItsOwnName() throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
-                "-cp", System.getProperty("java.class.path"), "-proc:none", "-encoding", "UTF-8", "-d", temporary.toString()));
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-proc:none",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                temporary.toString()));
         arguments.addAll(sources("src"));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
 

@@ -49,7 +49,8 @@ final class DiagramRows {
             addWrite(writes.remove());
         }
         if (!operations.accept(event)) {
-            Optional<Row> row = Steps.of(List.of(event)).stream().findFirst()
+            Optional<Row> row = Steps.of(List.of(event)).stream()
+                    .findFirst()
                     .map(step -> ofStep(index, event, step))
                     .or(() -> ofOther(event).map(mark -> Row.of(event, mark)));
             if (row.isPresent()) {

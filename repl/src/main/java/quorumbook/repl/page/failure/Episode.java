@@ -35,7 +35,8 @@ record Episode(List<Event> events, List<Event> named, boolean isSearched, List<W
                 .orElse(trial);
         boolean isSearched = isFailedSearch(all.get(begin));
         List<Event> named = indices.stream().map(all::get).toList();
-        List<Event> events = withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
+        List<Event> events =
+                withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
         List<Write> writes = all.subList(begin, all.size()).stream()
                 .filter(event -> isSearched && event instanceof Event.WritesSeen)
                 .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
@@ -52,7 +53,7 @@ record Episode(List<Event> events, List<Event> named, boolean isSearched, List<W
                 .map(event -> ((Event.Ended) event).operation())
                 .collect(Collectors.toSet());
         Set<String> clients = Stream.concat(
-                        history.all(Event.Output.class).stream().map(Event.Output::worker),
+                        history.all(Event.Diagnostic.class).stream().map(Event.Diagnostic::worker),
                         history.all(Event.Invoked.class).stream()
                                 .filter(each -> named.contains(each) || namedOperations.contains(each.operation()))
                                 .map(Event.Invoked::client))

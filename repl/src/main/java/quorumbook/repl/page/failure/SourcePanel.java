@@ -93,7 +93,8 @@ public final class SourcePanel {
         int done = 0;
         Matcher found = TOKEN.matcher(line.length() > MAX_COLOURED_LINE ? "" : line);
         while (found.find()) {
-            String style = found.group("comment") != null ? "comment" : found.group("word") == null ? "string" : "keyword";
+            String style =
+                    found.group("comment") != null ? "comment" : found.group("word") == null ? "string" : "keyword";
             if (!style.equals("keyword") || SourceVersion.isKeyword(found.group())) {
                 tokens.add(new Token("", line.substring(done, found.start())));
                 tokens.add(new Token(style, found.group()));

@@ -67,7 +67,8 @@ public final class StatePanel {
 
     private void apply(Row row) {
         Event event = row.event().orElse(null);
-        if (event instanceof Event.Requested request && (row.has(Mark.Shape.REPLY) || row.has(Mark.Shape.ERROR_REPLY))) {
+        if (event instanceof Event.Requested request
+                && (row.has(Mark.Shape.REPLY) || row.has(Mark.Shape.ERROR_REPLY))) {
             znodes.replied(request);
         } else if (event instanceof Event.Notified watch) {
             znodes.notified(watch);

@@ -44,13 +44,15 @@ final class TopicState {
             addPartition(items, record);
             items.put(key, item(record));
         });
-        commitsByPartition.values().forEach(groups -> groups.forEach((group, commit) -> {
-            addPartition(items, commit);
-            String name = Texts.of("committed offset {0}", commit.number());
-            items.put(
-                    key(commit) + "commit" + group,
-                    new StateItem(Kind.COMMITTED_OFFSET, 0, name, groups.size() > 1 ? group : "", List.of()));
-        }));
+        commitsByPartition
+                .values()
+                .forEach(groups -> groups.forEach((group, commit) -> {
+                    addPartition(items, commit);
+                    String name = Texts.of("committed offset {0}", commit.number());
+                    items.put(
+                            key(commit) + "commit" + group,
+                            new StateItem(Kind.COMMITTED_OFFSET, 0, name, groups.size() > 1 ? group : "", List.of()));
+                }));
         return items;
     }
 

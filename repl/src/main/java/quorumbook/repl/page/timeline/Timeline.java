@@ -29,7 +29,9 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<Stretch> str
     public static Timeline of(History history, List<Break> breaks) {
         List<Event.Output> output = history.all(Event.Output.class);
         List<Event> events = Stream.concat(
-                        history.events().stream().filter(event -> !(event instanceof Event.Diagnostic || event instanceof Event.WritesSeen)),
+                        history.events().stream()
+                                .filter(event ->
+                                        !(event instanceof Event.Diagnostic || event instanceof Event.WritesSeen)),
                         output.stream().skip(Math.max(0, output.size() - MAX_OUTPUT)))
                 .sorted(Comparator.comparing(Event::at))
                 .toList();

@@ -51,13 +51,7 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
         String text = judged.check().claim();
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
-            return new Claim(
-                    "fail",
-                    "✗",
-                    text,
-                    details(report, fail),
-                    frame,
-withCase.equals(Optional.of(text)));
+            return new Claim("fail", "✗", text, details(report, fail), frame, withCase.equals(Optional.of(text)));
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             return new Claim(
@@ -65,7 +59,8 @@ withCase.equals(Optional.of(text)));
                     "?",
                     text,
                     List.of(Map.entry("unknown", unknown.why()), Map.entry("next", unknown.next())),
-                    OptionalLong.empty(), false);
+                    OptionalLong.empty(),
+                    false);
         }
         return verdict instanceof Verdict.Pass
                 ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), false)

@@ -52,8 +52,7 @@ final class LastFailure {
         List<String> definitions = session.interpreters().definitions();
         List<SourceFile> files = new ArrayList<>();
         session.interpreters().files().texts().forEach((name, text) -> {
-            if (definitions.stream()
-                    .anyMatch(each -> !each.startsWith("import ") && text.contains(each.strip()))) {
+            if (definitions.stream().anyMatch(each -> !each.startsWith("import ") && text.contains(each.strip()))) {
                 files.add(new SourceFile(name, text));
             }
         });

@@ -47,9 +47,13 @@ public record PageView(
                 inPlayground ? Texts.of("Playground") : lesson.content().title(),
                 html.of(text),
                 session.hasExercise(),
-                session.latestReport().map(report -> CheckView.of(
- report, frames, monitor.lastCheckEnd(), failure.map(shown -> shown.page().check().claim()))),
- failure.map(shown -> Long.toString(shown.id())).orElse(""),
+                session.latestReport()
+                        .map(report -> CheckView.of(
+                                report,
+                                frames,
+                                monitor.lastCheckEnd(),
+                                failure.map(shown -> shown.page().check().claim()))),
+                failure.map(shown -> Long.toString(shown.id())).orElse(""),
                 obstacle.orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),
                 frames.stream().map(frame -> Long.toString(frame.id())).collect(Collectors.joining(",")),

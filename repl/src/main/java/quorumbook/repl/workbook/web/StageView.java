@@ -76,18 +76,18 @@ public record StageView(
     }
 
     private static List<EventLine> events(List<Frame> frames, long shown, Mode mode) {
-        List<Frame> captioned =
-                new ArrayList<>(frames.stream().filter(frame -> !frame.captions().isEmpty()).toList());
+        List<Frame> captioned = new ArrayList<>(
+                frames.stream().filter(frame -> !frame.captions().isEmpty()).toList());
         int until =
                 (int) captioned.stream().filter(frame -> frame.id() <= shown).count();
-        captioned.subList(Math.min(captioned.size(), until + LATER_FRAMES), captioned.size()).clear();
+        captioned
+                .subList(Math.min(captioned.size(), until + LATER_FRAMES), captioned.size())
+                .clear();
         // Frames are in the order in which their events became known, and a search tells of a case only after it.
         captioned.sort(Comparator.comparing(Frame::at));
         List<EventLine> lines = new ArrayList<>();
         List<Caption> newer = List.of();
-        for (int at = captioned.size() - 1;
-                at >= 0 && lines.size() < MAX_EVENTS;
-                at--) {
+        for (int at = captioned.size() - 1; at >= 0 && lines.size() < MAX_EVENTS; at--) {
             Frame frame = captioned.get(at);
             String position =
                     frame.id() > shown ? "later" : frame.id() == shown && mode == Mode.FROZEN ? "current" : "";

@@ -73,7 +73,8 @@ final class Cases {
                         List.of(
                                 new Event.Violated(at(900), Sentence.of("one"), Sentence.of("two"), Optional.empty()),
                                 new Event.WritesSeen(at(900), List.of(), writes),
-                                new Event.Output(at(5), "copy 1", new OutputEntry(OutputEntry.Kind.LINE, text, List.of()))))
+                                new Event.Output(
+                                        at(5), "copy 1", new OutputEntry(OutputEntry.Kind.LINE, text, List.of()))))
                 .<Event>flatMap(List::stream)
                 .toList();
         return FailurePage.of(
@@ -90,7 +91,9 @@ final class Cases {
                 .mapToObj(step -> page.state().stream()
                         .filter(shown -> shown.isAt(step))
                         .map(shown -> shown.item().name()
-                                + shown.item().tags().stream().map(StateItem.Tag::text).toList())
+                                + shown.item().tags().stream()
+                                        .map(StateItem.Tag::text)
+                                        .toList())
                         .toList()
                         .toString()
                         .replace("[]", ""))

@@ -40,7 +40,8 @@ class FailurePageIT {
     }
 
     private String texts(String selector) {
-        return browser.value("[...document.querySelectorAll('" + selector + "')].map(each => each.textContent.trim()).join('|')")
+        return browser.value("[...document.querySelectorAll('" + selector
+                        + "')].map(each => each.textContent.trim()).join('|')")
                 .asString();
     }
 
@@ -68,15 +69,17 @@ class FailurePageIT {
 
     @Test
     void theLearnersCodeAndOutputStayTextAndFitAPhone() throws Exception {
-        String hostile = "\"'></code></script></style><img src=x onerror=\"window.ran=1\"><script>window.ran=1</script><!--"
-                + "w".repeat(60);
+        String hostile =
+                "\"'></code></script></style><img src=x onerror=\"window.ran=1\"><script>window.ran=1</script><!--"
+                        + "w".repeat(60);
 
         open(Cases.lock(hostile), 375);
 
         assertThat(browser.value("window.ran ?? document.querySelectorAll('body :is(img, script)').length")
                         .asInt())
                 .isZero();
-        for (String place : new String[] {".verdict", ".request", ".note", ".step dl", ".source h4", ".source li", ".data"}) {
+        for (String place :
+                new String[] {".verdict", ".request", ".note", ".step dl", ".source h4", ".source li", ".data"}) {
             assertThat(texts(place)).as(place).contains(hostile);
         }
         assertThat(texts("output")).isEqualTo("Step 8 of 8");

@@ -111,7 +111,10 @@ class FailurePageTest {
 
     @Test
     void sourceFilesOfASubmissionKeepTheirOwnNamesAndLineNumbers() {
-        assertThat(SourceFile.of("", "// lock\n//// file A.java\nclass A {}\n//// file B.java\nclass B {}\n//// end of files\n/check"))
+        assertThat(
+                        SourceFile.of(
+                                "",
+                                "// lock\n//// file A.java\nclass A {}\n//// file B.java\nclass B {}\n//// end of files\n/check"))
                 .containsExactly(new SourceFile("A.java", "class A {}"), new SourceFile("B.java", "class B {}"));
     }
 }

@@ -253,7 +253,8 @@ class RecordingTest {
                         .claims())
                 .extracting(CheckView.Claim::frame)
                 .containsExactly(OptionalLong.of(2), OptionalLong.of(3));
-        assertThat(CheckView.of(report, List.of(), Optional.empty(), Optional.empty()).claims())
+        assertThat(CheckView.of(report, List.of(), Optional.empty(), Optional.empty())
+                        .claims())
                 .allMatch(claim -> claim.frame().isEmpty());
     }
 }

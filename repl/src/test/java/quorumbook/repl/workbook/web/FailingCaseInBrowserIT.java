@@ -1,0 +1,45 @@
+package quorumbook.repl.workbook.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.LessonId;
+
+/** A failed search on a real server, as the live page shows it. */
+class FailingCaseInBrowserIT extends PageInBrowser {
+    @Test
+    void theFailingCaseBecomesTheMainViewWithTheOpenedFileAndItsState() throws Exception {
+        var file = Files.writeString(folder.resolve("lock.jsh"), """
+                // It never looks at the queue.
+                void work(String lock) throws Exception {
+                    zk.create(lock + "/n-", "<b>".getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+                    report("acquired");
+                }
+                """);
+        workbook.navigator().open(LessonId.of("zookeeper/lock"));
+        type("/open " + file);
+        showPage();
+
+        dialogue.submit("/check");
+
+        await("document.body.dataset.view === 'failure'");
+        clickOn(".controls button");
+        assertThat(text(".step[aria-current] .request")).contains("create");
+        assertThat(text(".source h4")).isEqualTo("lock.jsh");
+        assertThat(text(".source [aria-current]")).contains("zk.create(");
+        assertThat(text(".data .changed")).contains("n-", "<b>", "owner copy 1");
+        press("ArrowRight");
+        assertThat(text("output")).startsWith("Step 2 of");
+        await("document.body.dataset.mode === 'live'");
+        assertFitsAProjector("failing-case");
+        assertThat(get(address.resolve("failure.html")).body()).contains("<!DOCTYPE html>", "never looks at the queue");
+
+        clickOn("nav [data-view='cluster']");
+        awaitText("#check", "Step through the failing case");
+        assertFitsAProjector("failing-case-cluster");
+        type("/reset");
+        await("document.querySelector('nav').hidden && !document.querySelector('.failure')");
+        assertNoErrorsOrForeignRequests();
+    }
+}
