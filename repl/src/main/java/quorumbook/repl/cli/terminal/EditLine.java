@@ -158,7 +158,21 @@ final class EditLine extends ScreenLine {
         return takeOffer() || super.endOfLine();
     }
 
+    /** A Tab is text where it indents a continued line, and in Java that is pasted without bracketed paste. */
+    private boolean isTabText() {
+        String before = buf.upToCursor();
+        int lineStart = before.lastIndexOf('\n') + 1;
+        if (lineStart > 0 && before.substring(lineStart).isBlank()) {
+            return true;
+        }
+        return (lineStart > 0 || Language.of(before) == Language.JAVA) && peekCharacter(1) >= 0;
+    }
+
     private boolean completeOrExplain() {
+        if (isTabText()) {
+            buf.write('\t');
+            return true;
+        }
         // What a call takes is worth more than the hundreds of words that may begin it; those come with the next Tab.
         if (takeOffer() || isCallBegun() && !position().equals(lastExplained) && explain()) {
             return true;

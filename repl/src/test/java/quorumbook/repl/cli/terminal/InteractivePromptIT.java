@@ -55,6 +55,15 @@ class InteractivePromptIT {
     }
 
     @Test
+    void aTabIndentsAContinuedLineAndIsTextInPastedJava() {
+        try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
+            tmux.seeRows("tree>");
+            tmux.enter("if (x) {").press("Tab").type("twi\t= 1;").enter(" }");
+            tmux.see("the input", rows -> rows.stream().anyMatch(row -> row.matches("input .*\\{⏎\\s+twi\\s+= 1; }")));
+        }
+    }
+
+    @Test
     void damagedHistoryIsMendedAndNotMentioned() throws Exception {
         byte[] damaged = {'1', ':', 'o', 'l', 'd', '\n', '2', ':', (byte) 0xe4, (byte) 0xb8, '\n', 'x', '\n'};
         Files.write(folder.resolve("history"), damaged);
