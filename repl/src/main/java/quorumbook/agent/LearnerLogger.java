@@ -22,15 +22,25 @@ final class LearnerLogger extends LegacyAbstractLogger {
     private static final String OPENING_SOCKET = "Opening socket connection to server {}.";
     private static final String CONNECTING = "Initiating client connection, connectString=";
 
-    private LearnerLogger(String name) {
+    private final boolean isLearners;
+
+    private LearnerLogger(String name, boolean isLearners) {
         this.name = name;
+        this.isLearners = isLearners;
     }
 
-    static Logger named(String name) {
-        boolean isLibrary = name.startsWith("org.apache.") || name.startsWith("io.netty.");
-        return isLibrary && !name.equals(ZOOKEEPER) && !name.equals(CONNECTION) && !isKafkaConfiguration(name)
-                ? new LibraryLogger(name)
-                : new LearnerLogger(name);
+    static boolean isLibraryName(String name) {
+        return name.startsWith("org.apache.") || name.startsWith("io.netty.");
+    }
+
+    static Logger ofLearner(String name) {
+        return new LearnerLogger(name, true);
+    }
+
+    static Logger ofLibrary(String name) {
+        return name.equals(ZOOKEEPER) || name.equals(CONNECTION) || isKafkaConfiguration(name)
+                ? new LearnerLogger(name, false)
+                : new LibraryLogger(name);
     }
 
     private static boolean isKafkaConfiguration(String name) {
@@ -44,17 +54,17 @@ final class LearnerLogger extends LegacyAbstractLogger {
             @Nullable String pattern,
             Object @Nullable [] arguments,
             @Nullable Throwable thrown) {
-        if (name.equals(CONNECTION)) {
+        if (!isLearners && name.equals(CONNECTION)) {
             ofConnection(pattern, arguments, thrown);
             return;
         }
         String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
-        if (name.equals(ZOOKEEPER)) {
+        if (!isLearners && name.equals(ZOOKEEPER)) {
             if (message.startsWith(CONNECTING)) {
                 UsualAddresses.refuseConnectString(
                         message.substring(CONNECTING.length(), message.indexOf(" sessionTimeout=")));
             }
-        } else if (isKafkaConfiguration(name)) {
+        } else if (!isLearners && isKafkaConfiguration(name)) {
             UsualAddresses.refuseKafkaConfiguration(message);
             if (WorkerLogs.areKept()) {
                 KafkaSettings.logged(message);

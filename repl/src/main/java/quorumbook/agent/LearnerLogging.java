@@ -21,7 +21,10 @@ public final class LearnerLogging implements SLF4JServiceProvider {
 
     @Override
     public ILoggerFactory getLoggerFactory() {
-        return name -> loggers.computeIfAbsent(name, LearnerLogger::named);
+        // The learner's class may be in a library's package, or borrow the name of a library's class for its logger.
+        return name -> LearnerLogger.isLibraryName(name) && !LearnerFrames.areCallingSlf4j()
+                ? loggers.computeIfAbsent(name, LearnerLogger::ofLibrary)
+                : LearnerLogger.ofLearner(name);
     }
 
     @Override
