@@ -1,5 +1,6 @@
 package quorumbook.repl.attempt;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,10 +22,29 @@ final class BrokerFiles {
             Pattern.compile("(?<=[\\s,=])kafka(\\d)/(\\w[\\w.-]*-\\d+)(?:/(\\w[\\w.-]*))?/?(?=[\\s,]|$)");
     private static final String FIRST_SEGMENT = "00000000000000000000.log";
 
+    private static final Pattern FILES_OPTION = Pattern.compile("--files[\\s=]+(['\"]?)([^\\s'\"]+)\\1");
+    private static final Pattern PARTITION = Pattern.compile("(?:^|[/\\\\])(\\w[\\w.-]*-\\d+)(?:[/\\\\][^/\\\\]*)?$");
+
     private BrokerFiles() {}
 
     static boolean areNamedIn(String command) {
         return command.contains("kafka-dump-log") && NAME.matcher(command).find();
+    }
+
+    /** Tutorials name a folder such as {@code /tmp/kafka-logs}, for which the tool would only say that there is no such file. */
+    static void refuseMissingFiles(String command) {
+        Matcher option = FILES_OPTION.matcher(command);
+        if (!command.contains("kafka-dump-log") || !option.find()) {
+            return;
+        }
+        for (String path : option.group(2).split(",", -1)) {
+            if (!NAME.matcher(" " + path).find() && !new File(path).isFile()) {
+                Matcher partition = PARTITION.matcher(path);
+                throw new IllegalArgumentException(Texts.of(
+                        "There is no file {0}. Name a broker and a partition instead: --files kafka1/{1}",
+                        path, partition.find() ? partition.group(1) : "TOPIC-0"));
+            }
+        }
     }
 
     /** The command with the paths of copies below that folder. A partition without a file name means its first segment. */

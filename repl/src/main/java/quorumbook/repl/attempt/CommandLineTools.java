@@ -113,6 +113,9 @@ public final class CommandLineTools {
     }
 
     private String withBrokerFiles(String command) {
+        if (copies.isPresent()) {
+            BrokerFiles.refuseMissingFiles(command);
+        }
         if (!BrokerFiles.areNamedIn(command)) {
             return command;
         }

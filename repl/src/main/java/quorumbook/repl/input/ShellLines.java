@@ -49,6 +49,10 @@ public final class ShellLines {
             "(?:more|seq|man|which|find|tree|watch|sleep|sort|diff|unzip|ssh|git|gradle|python3?|pip3?|bash|sh|nohup|yum)"
                     + "\\s+(?!instanceof\\b|.*[;{(=])(?:[\\w\"'~$]|\\.{1,2}/|/\\w+/|-\\w+\\s+\\w).*";
 
+    /** A command that starts a class of ZooKeeper, up to the class's simple name. */
+    private static final String JAVA_CLASS =
+            "(?:sudo\\s+)?" + Language.FOLDERS + "java\\s(?:.*\\s)?org\\.apache\\.zookeeper\\.(?:[a-z]+\\.)*";
+
     private static final String GAP = "(?:\\s++(?:\\\\\n\\s*+)?)";
     private static final String EXEC_OPTIONS =
             "(?:" + GAP + "(?:(?:-[uewncfp]|--(?:user|env|workdir|namespace|container))\\s++|(?=-))\\S++){0,12}+";
@@ -106,6 +110,17 @@ public final class ShellLines {
             rule(
                     "(?:nc|telnet)" + NOT_JAVA + ".+",
                     line -> explain(Message.of("{0}Type zk srvr for a four-letter word.", NO_SHELL))),
+            rule(
+                    JAVA_CLASS + "(?:LogFormatter|TxnLogToolkit)\\b.*",
+                    line -> successor("zkTxnLogToolkit.sh zk1/version-2/log.1")),
+            rule(
+                    JAVA_CLASS + "SnapshotFormatter\\b.*",
+                    line -> successor("zkSnapShotToolkit.sh zk1/version-2/snapshot.0")),
+            rule(JAVA_CLASS + "ZooKeeperMain\\b.*", line -> explainZk()),
+            rule(JAVA_CLASS + "(?:QuorumPeerMain|ZooKeeperServerMain)\\b.*", line -> service("start", "zk1")),
+            rule(
+                    "javac?\\s(?:[^(=]*\\s)?([^\\s(=]+\\.java)(?:\\s[^;]*)?",
+                    line -> explain(Message.of("Type /open {0} to compile and run that file.", line.group(1)))),
             rule("help|\\?", line -> run("/help")),
             rule(
                     "[a-z]\\w*+\\s[^=(/\"]*\\|\\s*" + Language.KAFKA_TOOL + "\\s+--.*",
@@ -206,6 +221,10 @@ public final class ShellLines {
             return explainZk();
         }
         return run("zk " + (line.group(1) == null ? "" : "-server " + line.group(1) + " ") + line.group(2));
+    }
+
+    private static Translation successor(String command) {
+        return explain(Message.of("Here that tool is {0}", command));
     }
 
     private static Translation explainZk() {

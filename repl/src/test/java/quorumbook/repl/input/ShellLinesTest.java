@@ -40,6 +40,11 @@ class ShellLinesTest {
             sudo systemctl restart zookeeper      ~ /restart zk1
             service kafka stop                    ~ /stop kafka1
             bin/kafka-server-start.sh config/a    ~ /start kafka1
+            java -cp 'lib/*' org.apache.zookeeper.server.LogFormatter log.1 ~ zkTxnLogToolkit.sh zk1/version-2/log.1
+            java -cp a.jar;b.jar org.apache.zookeeper.server.SnapshotFormatter s ~ zkSnapShotToolkit.sh
+            java -cp a.jar org.apache.zookeeper.ZooKeeperMain ~ zk ls /
+            java src/Greeter.java localhost       ~ /open src/Greeter.java
+            javac -cp lib/a.jar Greeter.java      ~ /open Greeter.java
             quit                                  ~ /exit
             exit                                  ~ /exit
             cd $folder                            ~ Files.writeString
