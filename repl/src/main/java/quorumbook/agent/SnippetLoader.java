@@ -3,6 +3,7 @@ package quorumbook.agent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -128,6 +129,12 @@ final class SnippetLoader extends ClassLoader {
             return findByWrittenName(name);
         }
         return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    /** A class without a package asks for its resources in JShell's package. */
+    @Override
+    protected @Nullable URL findResource(String name) {
+        return name.startsWith("REPL/") ? getParent().getResource(name.substring("REPL/".length())) : null;
     }
 
     /** javac cannot compile a class into a package of the JDK, so the name is replaced in the class file's constant pool. */

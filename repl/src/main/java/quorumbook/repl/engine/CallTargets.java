@@ -13,6 +13,7 @@ import quorumbook.agent.SolutionObjects;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
 
 /**
  * Finds the method that a check's call such as {@code join("/g", "a")} means: the latest one of that name, outside of classes

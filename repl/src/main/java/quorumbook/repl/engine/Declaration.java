@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
-import quorumbook.repl.input.JavaParsing;
 import quorumbook.repl.input.JavaSources;
 
 /**
@@ -40,10 +39,7 @@ record Declaration(String input, String name, Kind kind, List<Method> methods, L
         List<Tree> trees = new ArrayList<>();
         JavaSources.of(input)
                 .ifPresentOrElse(
-                        sources -> sources.files()
-                                .forEach(file ->
-                                        trees.addAll(JavaParsing.parse(JavaParsing.task(file.text(), error -> {}))
-                                                .getTypeDecls())),
+                        sources -> sources.files().forEach(file -> trees.addAll(file.types())),
                         () -> ParsedMembers.of(input).first(Tree.class).ifPresent(trees::add));
         List<Declaration> found = new ArrayList<>();
         for (Tree tree : trees) {

@@ -9,14 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import quorumbook.repl.input.MainMethod;
 
 /** The learner's inputs in the order in which they were last entered, with the errors of those that did not compile. */
 final class DeclarationLog {
-    private static final Pattern MAIN_CALL = Pattern.compile("(\\w+)\\.main\\(new String\\[0]\\);");
-
     private final Map<String, List<Problem>> errors = new LinkedHashMap<>();
 
     /** Filled on demand, so that a snippet costs no extra parsing. */
@@ -70,15 +67,15 @@ final class DeclarationLog {
 
     /** Refuses to run the {@code main} of a class whose latest version did not compile. It does not repeat a fresh error. */
     Optional<Result> refuseMain(String snippet, Supplier<List<String>> active) {
-        Matcher call = MAIN_CALL.matcher(snippet);
-        if (!call.matches()) {
+        Optional<MainMethod.Call> call = MainMethod.Call.of(snippet);
+        if (call.isEmpty()) {
             return Optional.empty();
         }
         boolean isSilent = errorWasJustShown;
         errorWasJustShown = false;
         return current(active.get()).stream()
-                .filter(each ->
-                        each.name().equals(call.group(1)) && !each.errors().isEmpty())
+                .filter(each -> each.name().equals(call.get().topLevelType())
+                        && !each.errors().isEmpty())
                 .findFirst()
                 .map(broken -> new Result.Rejected(snippet, isSilent ? List.of() : broken.errors(), Optional.empty()));
     }

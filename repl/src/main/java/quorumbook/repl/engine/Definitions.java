@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import quorumbook.repl.input.JavaWords;
 
 /** Finds the definitions that a piece of Java uses, directly or through other definitions. */
 final class Definitions {

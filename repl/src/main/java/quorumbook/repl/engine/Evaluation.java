@@ -14,7 +14,8 @@ public record Evaluation(List<Result> results) {
 
     /** Whether the compiler refused its first snippet, so that nothing ran and nothing was lost. */
     public boolean hadNoEffect() {
-        return results.size() == 1
+        return !results.isEmpty()
+                && results.stream().skip(1).allMatch(Result.Note.class::isInstance)
                 && results.get(0) instanceof Result.Rejected rejected
                 && rejected.lostVariable().isEmpty();
     }

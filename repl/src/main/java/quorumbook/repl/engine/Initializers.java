@@ -15,6 +15,7 @@ import jdk.jshell.Snippet.Status;
 import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.VarSnippet;
+import quorumbook.repl.input.JavaWords;
 
 /**
  * How variables got the values that they were declared with, so that another JVM can make such values too: a
@@ -64,7 +65,7 @@ final class Initializers {
 
     private static boolean leadsThere(String source, Set<String> acting) {
         JavaWords words = new JavaWords(source);
-        return LEADS_THERE.matcher(source).find() || acting.stream().anyMatch(words::contain);
+        return LEADS_THERE.matcher(words.code()).find() || acting.stream().anyMatch(words::contain);
     }
 
     /**
@@ -87,9 +88,10 @@ final class Initializers {
 
     /** Whether the value comes neither from the cluster nor from one of these methods, which may act on it. */
     static boolean isHarmless(String declaration, Collection<String> methods) {
-        String source = CallbackVariable.of(declaration)
-                .map(CallbackVariable::eagerCode)
-                .orElse(declaration);
+        String source = new JavaWords(CallbackVariable.of(declaration)
+                        .map(CallbackVariable::eagerCode)
+                        .orElse(declaration))
+                .code();
         return !ACTS.matcher(source).find()
                 && methods.stream()
                         .noneMatch(name -> Pattern.compile("\\b" + Pattern.quote(name) + "\\s*\\(")

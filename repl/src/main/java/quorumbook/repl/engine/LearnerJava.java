@@ -19,6 +19,7 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.repl.engine.Preload.Preloaded;
 import quorumbook.repl.engine.jvm.JvmEnded;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
 
 /**
  * The learner's Java: evaluates what is typed, one caller at a time, and outlives whatever it does. Everything is safe from
@@ -258,9 +259,13 @@ public final class LearnerJava implements AutoCloseable {
         if (unprepared.isPresent()) {
             return List.of(cutOr(unprepared.get(), source, run));
         }
+        Advice advice = new Advice(session::snippets);
         return JavaSources.of(source)
                 .map(files -> evaluateFiles(source, files, run))
-                .orElseGet(() -> evaluateSnippets(source, run));
+                .orElseGet(() -> evaluateSnippets(source, run))
+                .stream()
+                .flatMap(result -> Stream.concat(Stream.of(result), advice.after(result).stream()))
+                .toList();
     }
 
     private List<Result> evaluateFiles(String source, JavaSources files, Run run) {

@@ -13,6 +13,7 @@ import jdk.jshell.PersistentSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.VarSnippet;
 import quorumbook.repl.engine.Definitions.Definition;
+import quorumbook.repl.input.JavaWords;
 
 /** The learner's snippets and source files that still hold, as they were written. */
 record OwnCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources, DeclarationLog log) {
@@ -52,7 +53,7 @@ record OwnCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources,
     Optional<SnippetLine> line(String className, int line) {
         return sources.line(className, line)
                 .or(() -> find(active(), className, line)
-                        .map(found -> new SnippetLine(SynchronizedMethods.written(found.source()), found.index())))
+                        .map(found -> new SnippetLine(SnippetEdits.written(found.source()), found.index())))
                 .or(() -> lineOfCallback(className, line));
     }
 
@@ -79,7 +80,7 @@ record OwnCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources,
     }
 
     static String written(String snippet) {
-        return SynchronizedMethods.written(snippet).strip();
+        return SnippetEdits.written(snippet).strip();
     }
 
     /** The learner's methods that may act on the cluster; what others return, another JVM may work out too. */
@@ -111,5 +112,31 @@ record OwnCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources,
 
     private static Definition definition(Snippet snippet) {
         return new Definition(written(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
+    }
+
+    /** For a class that the learner has just declared, javac would say "cannot find symbol". */
+    Result withUnusableDeclarationNamed(Result result) {
+        if (!(result instanceof Result.Rejected rejected)) {
+            return result;
+        }
+        List<Problem> problems = rejected.problems().stream()
+                .map(problem -> problem.message().startsWith("cannot find symbol")
+                        ? unusable(problem.message()).map(problem::withMessage).orElse(problem)
+                        : problem)
+                .toList();
+        return new Result.Rejected(rejected.source(), problems, rejected.lostVariable());
+    }
+
+    /** The first declaration that the text names and that cannot be used yet, in words. */
+    Optional<String> unusable(String text) {
+        JavaWords words = new JavaWords(text);
+        Stream<String> undefined = shell.types()
+                .filter(each ->
+                        shell.status(each) == Snippet.Status.RECOVERABLE_NOT_DEFINED && words.contain(each.name()))
+                .map(new Unresolved(shell)::inWords);
+        Stream<String> waits = waiting.all().stream()
+                .filter(each -> words.contain(each.snippet().name()))
+                .map(each -> Unresolved.inWords(each.snippet(), each.missing()));
+        return Stream.concat(waits, undefined).findFirst();
     }
 }

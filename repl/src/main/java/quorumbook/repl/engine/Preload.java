@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.JavaWords;
 
 /** The Java that is there before the learner types any: imports, {@code zk}, {@code admin} and what makes clients. */
 public final class Preload {

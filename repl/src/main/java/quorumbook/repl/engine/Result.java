@@ -90,6 +90,24 @@ public sealed interface Result {
         }
     }
 
+    /** Not a snippet's result, but something that the learner should know about the one before. */
+    record Note(String sentence) implements Result {
+        @Override
+        public String source() {
+            return "";
+        }
+
+        @Override
+        public boolean succeeded() {
+            return true;
+        }
+
+        @Override
+        public List<String> shown() {
+            return List.of(Texts.of("|  {0}", sentence));
+        }
+    }
+
     /** It threw. */
     record Thrown(String source, Failure failure) implements Result {
         @Override

@@ -142,8 +142,8 @@ final class Results {
                 .lines()
                 .filter(line -> !line.strip().startsWith("location:"))
                 .collect(Collectors.joining("\n"));
-        int from = offset + SynchronizedMethods.writtenOffset(source, (int) Math.max(0, diag.getStartPosition()));
-        int to = offset + SynchronizedMethods.writtenOffset(source, (int) Math.max(0, diag.getEndPosition()));
+        int from = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getStartPosition()));
+        int to = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getEndPosition()));
         return Problem.at(whole, from, to, message, diag.isError());
     }
 }

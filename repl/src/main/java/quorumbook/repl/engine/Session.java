@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
@@ -32,6 +31,8 @@ final class Session implements Shell {
     private final DeclarationLog log = new DeclarationLog();
     private final OwnCode ownCode;
     private final MissingLibraries missingLibraries = new MissingLibraries();
+    private final SealedTypes sealedTypes;
+    private final List<String> notes = new ArrayList<>();
     private boolean preloading;
     private int preloaded;
     private int typed;
@@ -55,8 +56,10 @@ final class Session implements Shell {
                 control,
                 new SourceCompiler(libraries, compilerOptions),
                 this::preload,
-                each -> evaluate(each, each, 0));
+                each -> evaluate(each, each, 0),
+                notes::add);
         this.ownCode = new OwnCode(shell, waiting, sourceClasses, log);
+        this.sealedTypes = new SealedTypes(() -> ownCode.snippets().map(Snippet::source));
     }
 
     /** @param classPath what the compiler finds, as one string */
@@ -120,7 +123,9 @@ final class Session implements Shell {
 
     @Override
     public boolean dropOwn(String name) {
-        return ownCode.drop(name);
+        boolean dropped = ownCode.drop(name);
+        notes.clear();
+        return dropped;
     }
 
     private Optional<VarSnippet> preloadedVariable(String name) {
@@ -135,13 +140,18 @@ final class Session implements Shell {
         Optional<Result> result = sources.isPresent()
                 ? sourceClasses.define(snippetSource.strip(), sources.get())
                 : log.refuseMain(snippetSource, ownCode::texts)
-                        .or(() -> evaluateUnambiguously(SynchronizedMethods.rewritten(snippetSource), whole, offset));
+                        .or(() -> evaluateAsJavacWould(snippetSource, whole, offset));
         result.ifPresent(each -> log.add(OwnCode.written(each.source()), each));
         return result;
     }
 
-    private Optional<Result> evaluateUnambiguously(String snippet, String whole, int offset) {
-        Optional<Result> result = evaluateSnippet(snippet, whole, offset);
+    private String edited(String snippet) {
+        return SnippetEdits.withoutModifiersAfterAnnotations(
+                SynchronizedMethods.rewritten(sealedTypes.rewritten(snippet)));
+    }
+
+    private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
+        Optional<Result> result = evaluateSnippet(edited(snippet), whole, offset);
         if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
             return result;
         }
@@ -150,7 +160,10 @@ final class Session implements Shell {
                 .distinct()
                 .toList();
         imports.forEach(this::preload);
-        return imports.isEmpty() ? result : evaluateSnippet(snippet, whole, offset);
+        Optional<String> again = imports.isEmpty()
+                ? sealedTypes.withDefaultCases(snippet, rejected.problems(), offset)
+                : Optional.of(snippet);
+        return again.isEmpty() ? result : evaluateSnippet(edited(again.get()), whole, offset);
     }
 
     private Optional<Result> evaluateSnippet(String snippetSource, String whole, int offset) {
@@ -169,32 +182,9 @@ final class Session implements Shell {
         } else if (own.isPresent() && own.get().snippet() instanceof TypeDeclSnippet type) {
             sourceClasses.remove(type.name());
         }
-        return result.map(missingLibraries::explain).map(RemovedApis::explain).map(this::withUnusableDeclarationNamed);
-    }
-
-    /** For a class that the learner has just declared, javac would say "cannot find symbol". */
-    private Result withUnusableDeclarationNamed(Result result) {
-        if (!(result instanceof Result.Rejected rejected)) {
-            return result;
-        }
-        List<Problem> problems = rejected.problems().stream()
-                .map(problem -> problem.message().startsWith("cannot find symbol")
-                        ? unusable(problem.message()).map(problem::withMessage).orElse(problem)
-                        : problem)
-                .toList();
-        return new Result.Rejected(rejected.source(), problems, rejected.lostVariable());
-    }
-
-    /** The first declaration that the text names and that cannot be used yet, in words. */
-    private Optional<String> unusable(String text) {
-        JavaWords words = new JavaWords(text);
-        Stream<String> undefined = shell.types()
-                .filter(each -> shell.status(each) == Status.RECOVERABLE_NOT_DEFINED && words.contain(each.name()))
-                .map(unresolved::inWords);
-        Stream<String> waits = waiting.all().stream()
-                .filter(each -> words.contain(each.snippet().name()))
-                .map(each -> Unresolved.inWords(each.snippet(), each.missing()));
-        return Stream.concat(waits, undefined).findFirst();
+        return result.map(missingLibraries::explain)
+                .map(RemovedApis::explain)
+                .map(ownCode::withUnusableDeclarationNamed);
     }
 
     @Override
@@ -208,10 +198,11 @@ final class Session implements Shell {
             waiting.snippets().forEach(each -> shell.eval(Placeholder.of(each.source())));
             blocked.forEach(each -> shell.eval(Placeholder.withoutBodies(each)));
             retryUntilNoneIsAccepted(errors);
-            blocked.forEach(each -> evaluate(each, each, 0)
-                    .filter(result -> !result.succeeded())
-                    .ifPresent(errors::add));
+            blocked.forEach(each ->
+                    evaluateAgain(each).filter(result -> !result.succeeded()).ifPresent(errors::add));
         }
+        notes.stream().distinct().map(Result.Note::new).forEach(errors::add);
+        notes.clear();
         return errors;
     }
 
@@ -220,11 +211,16 @@ final class Session implements Shell {
         while (waiting.all().size() < before) {
             before = waiting.all().size();
             for (DeclarationSnippet each : waiting.snippets().toList()) {
-                evaluate(each.source(), each.source(), 0)
+                evaluateAgain(each.source())
                         .filter(result -> !result.succeeded())
                         .ifPresent(errors::add);
             }
         }
+    }
+
+    private Optional<Result> evaluateAgain(String edited) {
+        String written = SnippetEdits.written(edited);
+        return evaluate(written, written, 0);
     }
 
     /** What the compiler says of each declaration that still lacks something. */
@@ -271,7 +267,7 @@ final class Session implements Shell {
             for (SnippetEvent event : shell.eval(source)) {
                 if (event.status() == Status.REJECTED) {
                     String error = Problem.inAClause(results.problems(event.snippet(), source, 0));
-                    throw new NotRunnableException(unusable(error).orElse(error));
+                    throw new NotRunnableException(ownCode.unusable(error).orElse(error));
                 }
                 if (event.causeSnippet() == null && event.snippet() instanceof VarSnippet temporary) {
                     shell.drop(temporary);

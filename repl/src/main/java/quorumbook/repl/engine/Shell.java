@@ -62,7 +62,7 @@ interface Shell extends AutoCloseable {
     /**
      * Compiles again the declarations that wait for a later one.
      *
-     * @return those that now turn out to have an error of their own
+     * @return those that now turn out to have an error of their own, and notes on what the last declaration did to earlier ones
      */
     List<Result> retryWaiting();
 

@@ -2,15 +2,20 @@ package quorumbook.repl.engine;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
 
 /** The source files of a session. It keeps their classes on JShell's class path, imported, and loaded in the learner's JVM. */
 final class SourceClasses {
@@ -19,15 +24,24 @@ final class SourceClasses {
     private final SourceCompiler compiler;
     private final Consumer<String> preload;
     private final Consumer<String> evaluate;
+    private final Consumer<String> notes;
     private final List<Entry> entries = new ArrayList<>();
     private List<ClassFile> workbookClass = List.of();
 
-    /** Files that were compiled together are replaced together, so a deleted helper does not stay. */
-    private record Entry(String input, List<String> names, List<ClassFile> classes) {
+    /**
+     * Inputs that declare a type of the same name are compiled together, with the latest version of that type.
+     *
+     * @param sets oldest first
+     */
+    private record Entry(List<SourceSet> sets, List<ClassFile> classes) {
+        /** The latest comes last, so that its import wins. */
         Stream<ClassFile> topLevel() {
-            return classes.stream()
-                    .filter(each -> names.contains(
-                            each.binaryName().substring(each.packageName().length() + 1)));
+            return sets.stream()
+                    .flatMap(set -> set.sources().files().stream())
+                    .flatMap(file -> file.qualifiedTypeNames().stream())
+                    .map(name -> name.contains(".") ? name : SourceCompiler.SNIPPET_PACKAGE + "." + name)
+                    .flatMap(name ->
+                            classes.stream().filter(each -> each.binaryName().equals(name)));
         }
 
         boolean isImportedBy(ImportSnippet snippet) {
@@ -42,7 +56,9 @@ final class SourceClasses {
             AgentControl control,
             SourceCompiler compiler,
             Consumer<String> preload,
-            Consumer<String> evaluate) {
+            Consumer<String> evaluate,
+            Consumer<String> notes) {
+        this.notes = notes;
         this.evaluate = evaluate;
         this.shell = shell;
         this.control = control;
@@ -50,22 +66,26 @@ final class SourceClasses {
         this.preload = preload;
     }
 
+    private Stream<SourceSet> sets() {
+        return entries.stream().flatMap(entry -> entry.sets().stream());
+    }
+
     List<String> inputs() {
-        return entries.stream().map(Entry::input).toList();
+        return sets().map(SourceSet::input).toList();
     }
 
     List<String> names(String input) {
-        return entries.stream()
-                .filter(each -> each.input().equals(input))
+        return sets().filter(each -> each.input().equals(input))
                 .flatMap(each -> each.names().stream())
                 .toList();
     }
 
     /** Empty for classes in a script that may use its snippets. JShell has to take those. */
     Optional<Result> define(String input, JavaSources sources) {
-        List<String> names = sources.typeNames();
+        SourceSet added = new SourceSet(input, sources);
+        List<String> names = added.names();
         List<Entry> replaced = declaring(names);
-        SourceCompiler.Outcome outcome = compile(sources, replaced);
+        SourceCompiler.Outcome outcome = compile(List.of(added), replaced);
         JavaFile first = sources.files().get(0);
         boolean isInScript = !sources.isMarked() && !first.usesWorkbookClass();
         if (isInScript && usesRedefinedName(input)) {
@@ -82,13 +102,47 @@ final class SourceClasses {
                             new Result.Rejected(input, MissingLibraries.explain(outcome.errors()), Optional.empty())));
         }
         shell.types().filter(type -> names.contains(type.name())).toList().forEach(shell::drop);
-        replace(replaced, List.of(new Entry(input, names, outcome.classes())));
+        List<SourceSet> others = setsOf(replaced, set -> !added.replaces(set));
+        Entry entry = join(others, new Entry(List.of(added), outcome.classes()), replaced);
+        others.stream()
+                .filter(set -> entry.sets().contains(set) && set.differsFrom(added))
+                .forEach(set -> notes.accept(Texts.of(
+                        "{0} now uses the classes that came with {1}.",
+                        set.first().name(), first.name())));
+        replace(replaced, List.of(entry));
         if (isInScript) {
             // A script's imports also hold for the snippets after its classes.
             first.imports().forEach(evaluate);
         }
+        boolean isNew = setsOf(replaced, added::replaces).isEmpty();
         return Optional.of(new Result.Declared(
-                input, "class", String.join(", ", names), replaced.isEmpty() ? "created" : "replaced", List.of()));
+                input, "class", String.join(", ", names), isNew ? "created" : "replaced", List.of()));
+    }
+
+    private static List<SourceSet> setsOf(List<Entry> entries, Predicate<SourceSet> wanted) {
+        return entries.stream()
+                .flatMap(entry -> entry.sets().stream())
+                .filter(wanted)
+                .toList();
+    }
+
+    /** Adds to the entry each earlier input that still compiles with it, and tells of the others. */
+    private Entry join(List<SourceSet> earlier, Entry latest, List<Entry> replaced) {
+        Entry joined = latest;
+        for (int index = earlier.size() - 1; index >= 0; index--) {
+            SourceSet set = earlier.get(index);
+            List<SourceSet> sets =
+                    Stream.concat(Stream.of(set), joined.sets().stream()).toList();
+            SourceCompiler.Outcome outcome = compile(sets, replaced);
+            if (outcome.errors().isEmpty()) {
+                joined = new Entry(sets, outcome.classes());
+            } else {
+                notes.accept(Texts.of(
+                        "{0} was removed, because it does not compile with the new classes ({1}). Open it again to use it.",
+                        set.first().name(), Problem.inAClause(outcome.errors())));
+            }
+        }
+        return joined;
     }
 
     /** Such as a {@code zk} that the script has declared itself. javac would bind the name to ours. */
@@ -101,7 +155,7 @@ final class SourceClasses {
     Optional<SnippetLine> line(String className, int line) {
         String type = className.substring(className.lastIndexOf('.') + 1).replaceFirst("\\$.*", "");
         return declaring(List.of(type)).stream()
-                .flatMap(entry -> JavaSources.of(entry.input()).orElseThrow().files().stream())
+                .flatMap(entry -> SourceSet.merged(entry.sets()).stream())
                 .filter(file -> line > 0 && file.typeNames().contains(type))
                 .findFirst()
                 .map(file -> new SnippetLine(file.text(), line - 1));
@@ -110,25 +164,35 @@ final class SourceClasses {
     /** Removes the files that came with that type, and tells whether there were any. */
     boolean remove(String name) {
         List<Entry> replaced = declaring(List.of(name));
-        if (!replaced.isEmpty()) {
-            replace(replaced, List.of());
+        if (replaced.isEmpty()) {
+            return false;
         }
-        return !replaced.isEmpty();
+        setsOf(
+                        replaced,
+                        set -> set.names().contains(name)
+                                && !set.first().typeNames().contains(name))
+                .forEach(set -> notes.accept(Texts.of(
+                        "{0} was removed with its class {1}. Open it again to use it.",
+                        set.first().name(), name)));
+        Entry rest =
+                join(setsOf(replaced, set -> !set.names().contains(name)), new Entry(List.of(), List.of()), replaced);
+        replace(replaced, rest.sets().isEmpty() ? List.of() : List.of(rest));
+        return true;
     }
 
     private List<Entry> declaring(List<String> names) {
         return entries.stream()
-                .filter(each -> !Collections.disjoint(each.names(), names))
+                .filter(each -> each.sets().stream().anyMatch(set -> !Collections.disjoint(set.names(), names)))
                 .toList();
     }
 
-    private SourceCompiler.Outcome compile(JavaSources sources, List<Entry> replaced) {
+    private SourceCompiler.Outcome compile(List<SourceSet> sets, List<Entry> replaced) {
         if (workbookClass.isEmpty()) {
             workbookClass = compiler.compileWorkbookClass();
         }
         compiler.libraries().setLearnersClasses(classesWithout(replaced));
         try {
-            return compiler.compile(sources.files());
+            return compiler.compile(SourceSet.merged(sets));
         } finally {
             compiler.libraries().setLearnersClasses(classesWithout(List.of()));
         }
@@ -157,7 +221,12 @@ final class SourceClasses {
         shell.addToClasspath("");
         control.loadSources(classes.stream()
                 .collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes, (ours, other) -> ours)));
-        added.stream().flatMap(Entry::topLevel).forEach(type -> preload.accept("import " + type.binaryName() + ";"));
+        Map<String, String> bySimpleName = new LinkedHashMap<>();
+        added.stream()
+                .flatMap(Entry::topLevel)
+                .forEach(type -> bySimpleName.put(
+                        type.binaryName().substring(type.packageName().length()), type.binaryName()));
+        bySimpleName.values().forEach(type -> preload.accept("import " + type + ";"));
         imports.stream().filter(each -> !Session.isPreloaded(each)).forEach(each -> evaluate.accept(each.source()));
     }
 }

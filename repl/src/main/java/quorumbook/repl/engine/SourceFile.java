@@ -8,27 +8,15 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
-import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
+import quorumbook.repl.input.JavaParsing;
 
 /** A file of Java that is only read: nothing that it mentions is looked up. */
 record SourceFile(Trees trees, CompilationUnitTree tree) {
-    static SourceFile parse(String text) throws IOException {
-        JavaFileObject file =
-                new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {
-                    @Override
-                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                        return text;
-                    }
-                };
-        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, problem -> {}, List.of("-proc:none"), null, List.of(file));
-        return new SourceFile(Trees.instance(task), task.parse().iterator().next());
+    static SourceFile parse(String text) {
+        JavacTask task = JavaParsing.task(text, problem -> {});
+        return new SourceFile(Trees.instance(task), JavaParsing.parse(task));
     }
 
     /**

@@ -107,6 +107,8 @@ final class Wire {
             Text.write(out, declared.name());
             Text.write(out, declared.change());
             list(out, declared.missing(), Text::write);
+        } else if (result instanceof Result.Note note) {
+            Text.write(out, note.sentence());
         } else if (result instanceof Result.Thrown thrown) {
             failure(out, thrown.failure());
         } else if (result instanceof Result.Rejected rejected) {
@@ -127,6 +129,7 @@ final class Wire {
             case "Declared" ->
                 new Result.Declared(source, Text.read(in), Text.read(in), Text.read(in), list(in, Text::read));
             case "Done" -> new Result.Done(source);
+            case "Note" -> new Result.Note(Text.read(in));
             case "Thrown" -> new Result.Thrown(source, failure(in));
             case "Rejected" -> new Result.Rejected(source, list(in, Wire::problem), optional(in, Text::read));
             case "Ended" -> new Result.Ended(source, Cause.values()[in.readByte()], Text.read(in), in.readBoolean());

@@ -58,8 +58,10 @@ final class Continuation {
         return text.length() - text.stripLeading().length();
     }
 
-    private static boolean beginsValidJava(String java) {
-        return hasNoErrorBeforeItsEnd("class W { void m() {\n" + java) || hasNoErrorBeforeItsEnd("class W {\n" + java);
+    static boolean beginsValidJava(String java) {
+        return hasNoErrorBeforeItsEnd("class W { void m() {\n" + java)
+                || hasNoErrorBeforeItsEnd("class W {\n" + java)
+                || hasNoErrorBeforeItsEnd(java);
     }
 
     private static boolean hasNoErrorBeforeItsEnd(String source) {

@@ -2,8 +2,8 @@ package quorumbook.repl.input;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * Splits text into inputs, each of which is run by itself: a command, or the lines that make up a piece of Java. The text
@@ -12,30 +12,21 @@ import java.util.regex.Pattern;
  * @param needsMoreJava whether javac's parser, as JShell uses it, expects more after a piece of Java
  */
 public record InputReader(Predicate<String> needsMoreJava) {
-    /** It is skipped if no class follows it. */
-    private static final Pattern PACKAGE = Pattern.compile("^\\s*package\\s+[\\w.]+\\s*;");
-
-    /** JShell takes an annotation without its declaration for an error. */
-    private static final Pattern ENDS_WITH_ANNOTATION =
-            Pattern.compile("(?s)\\s*@(?!interface\\b)[^;{}]*+(?:\\{[^;]*\\))?");
-
     /**
      * The inputs, without the blank lines and comments between them. If the text only declares types and one has a
      * {@code main} method, a call of it is added.
      */
     public List<String> inputs(String text) {
         List<String> inputs = split(text);
-        MainMethod.call(inputs);
-        return inputs;
+        return MainMethod.withCall(inputs, List.of()).orElse(inputs);
     }
 
     /** As {@link #inputs}, for an exercise whose check calls the learner's methods. A class that has such methods is not run. */
     public List<String> inputsOfProgram(String text) {
         List<String> inputs = split(text);
-        if (!MainMethod.hasOtherMethods(inputs)) {
-            MainMethod.call(inputs);
-        }
-        return inputs;
+        return MainMethod.withCall(inputs, List.of())
+                .filter(any -> !MainMethod.hasOtherMethods(inputs))
+                .orElse(inputs);
     }
 
     /** Whether Enter should start another line, because the last input of the text is not complete. */
@@ -67,13 +58,15 @@ public record InputReader(Predicate<String> needsMoreJava) {
                     && isJava(input)
                     && Continuation.continues(
                             input, inputs.get(index + 1).lines().findFirst().orElse(""));
-            int end = runsOn ? JavaOutline.of(input).code().length() : input.length();
-            text.append(input, 0, end)
-                    .append(runsOn ? ";" : "")
-                    .append(input.substring(end))
-                    .append('\n');
+            text.append(runsOn ? withSemicolon(input) : input).append('\n');
         }
         return text.toString();
+    }
+
+    private static String withSemicolon(String java) {
+        return new StringBuilder(JavaOutline.unescaped(java))
+                .insert(JavaOutline.of(java).code().length(), ';')
+                .toString();
     }
 
     /** Without the byte order mark that some editors on Windows write. */
@@ -97,46 +90,84 @@ public record InputReader(Predicate<String> needsMoreJava) {
     private List<String> splitNormalized(String text) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         List<String> inputs = new ArrayList<>();
+        boolean isSourceFile = new JavaFile("", text).isValid();
         int start = 0;
         while (start < lines.size()) {
             boolean isMarked = JavaSources.beginsFile(lines.get(start));
-            int sourcesEnd = isMarked ? JavaSources.end(lines, start) : endOfPackage(lines, start);
+            Optional<JavaFile> header = isMarked ? Optional.empty() : packageDeclaration(lines, start);
+            int sourcesEnd =
+                    isMarked ? JavaSources.end(lines, start) : header.isPresent() ? endOfTypes(lines, start) : start;
             if (sourcesEnd > start) {
                 // With the comments at the top, line numbers are those of the file.
                 inputs.add(join(lines, inputs.isEmpty() && !isMarked ? 0 : start, sourcesEnd));
                 start = sourcesEnd;
                 continue;
             }
-            lines.set(start, PACKAGE.matcher(lines.get(start)).replaceFirst(""));
-            boolean isJava = isJava(lines.get(start));
+            if (header.isPresent()) {
+                start = skipPackage(lines, start, header.get());
+            }
+            boolean isJava = isSourceFile || isJava(lines.get(start));
             int end = isJava ? endOfJava(lines, start) : endOfCommand(lines, start);
+            if (isSourceFile && !isOnlyComments(join(lines, start, end))) {
+                // A line break may follow any word, also one that JShell takes for complete.
+                end = endOfDeclaration(lines, start);
+            }
             String input = join(lines, start, end);
-            if (!isJava || !isOnlyComments(input)) {
+            if (!isJava) {
                 inputs.add(input);
+            } else if (!isOnlyComments(input)) {
+                // JShell looks for comments and literals without reading Unicode escapes.
+                inputs.add(JavaOutline.unescaped(input));
             }
             start = end;
         }
         return inputs;
     }
 
-    /** The end of a package declaration with the imports and types after it; {@code start} if there are no such types. */
-    private static int endOfPackage(List<String> lines, int start) {
+    /** For a package declaration that no type follows. Returns the line in which it ended. */
+    private static int skipPackage(List<String> lines, int start, JavaFile header) {
+        int last = start
+                + (int) header.text().substring(0, header.packageEnd()).lines().count()
+                - 1;
+        lines.set(
+                last,
+                header.text().substring(header.packageEnd()).lines().findFirst().orElse(""));
+        return last;
+    }
+
+    /** The lines of the package declaration that begins at {@code start}, if one does. */
+    private static Optional<JavaFile> packageDeclaration(List<String> lines, int start) {
+        String first = JavaOutline.unescaped(lines.get(start)).stripLeading();
+        int afterComment = first.startsWith("/*") ? endOfBraces(lines, start, start + 1) : start + 1;
+        if (afterComment < 0
+                || !JavaOutline.of(join(lines, start, afterComment))
+                        .code()
+                        .stripLeading()
+                        .startsWith("package")) {
+            return Optional.empty();
+        }
+        return Optional.of(new JavaFile("", join(lines, start, endOfDeclaration(lines, start))))
+                .filter(file -> file.packageEnd() > 0);
+    }
+
+    /**
+     * The end of the package declaration, imports and types that begin at {@code start}; {@code start} if there is no type. Each is
+     * parsed by itself, because javac's parser cannot find the end of a class that has an error or that a script follows.
+     */
+    static int endOfTypes(List<String> lines, int start) {
         int end = start;
-        int next = PACKAGE.matcher(lines.get(start)).lookingAt() ? start : lines.size();
+        int next = start;
         while (next < lines.size()) {
             int after = endOfDeclaration(lines, next);
-            String java = join(lines, next, after);
-            List<String> parts = JavaFile.split(
-                    JavaOutline.of(next == start ? PACKAGE.matcher(java).replaceFirst("") : java)
-                            .code());
-            boolean takesImports = end == start;
-            List<String> types = parts.stream()
-                    .dropWhile(part -> takesImports && JavaFile.isImport(part))
-                    .toList();
-            if (!types.stream().allMatch(JavaFile::isType) || java.lines().anyMatch(JavaSources::beginsFile)) {
+            JavaFile part = new JavaFile("", join(lines, next, after));
+            boolean isOutOfOrder = (next > start && part.packageEnd() > 0)
+                    || (end > start && !part.imports().isEmpty());
+            if (isOutOfOrder
+                    || !part.hasOnlyFileDeclarations()
+                    || part.text().lines().anyMatch(JavaSources::beginsFile)) {
                 break;
             }
-            end = types.isEmpty() ? end : after;
+            end = part.types().isEmpty() ? end : after;
             next = after;
         }
         return end;
@@ -222,7 +253,17 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     private boolean needsMore(String java) {
-        return ENDS_WITH_ANNOTATION.matcher(JavaOutline.of(java).code()).matches() || needsMoreJava.test(java);
+        return awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java));
+    }
+
+    /** JShell takes annotations and modifiers for an error until their declaration has begun. */
+    private static boolean awaitsDeclaration(String java) {
+        JavaOutline outline = JavaOutline.of(java);
+        if (outline.endsDeclaration() || !outline.code().contains("@")) {
+            return false;
+        }
+        // A variable needs no semicolon at the prompt.
+        return !FileStructure.parse("class W {" + java + "\n;}").isValid() && Continuation.beginsValidJava(java);
     }
 
     private static String join(List<String> lines, int start, int end) {

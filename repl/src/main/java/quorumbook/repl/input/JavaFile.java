@@ -1,113 +1,146 @@
 package quorumbook.repl.input;
 
-import java.util.ArrayList;
+import com.sun.source.tree.ClassTree;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
+import javax.lang.model.element.Modifier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A Java source file. Its structure is read without javac, which may see untrusted text only in the compiler's own JVM.
- *
- * @param name without folders
- */
-public record JavaFile(String name, String text) {
+/** A Java source file. javac's parser reads its structure, when that is first needed. For one thread at a time. */
+public final class JavaFile {
     /** The class that has {@code zk}, {@code report} and the other predefined names. */
     public static final String WORKBOOK = "quorumbook.Workbook";
 
     public static final String SUFFIX = ".java";
 
-    private static final Pattern PACKAGE = Pattern.compile("\\s*+package\\s++([\\p{javaJavaIdentifierPart}.]++)\\s*+;");
-    private static final Pattern IMPORT = Pattern.compile("import\\s[^{]*+");
-    private static final Pattern TYPE = Pattern.compile(
-            "(?:(?:@(?!interface)[\\w.]++(?:\\([^)]*+\\))?|public|abstract|final|sealed|non-sealed|strictfp)\\s*+)*+"
-                    + "(?:class|@?interface|enum|record)\\s++(\\p{javaJavaIdentifierPart}++)");
+    /** Text without one of these declares no type, so commands and statements need not wait for the parser. */
+    private static final Pattern TYPE_KEYWORD = Pattern.compile("\\b(?:class|interface|enum|record)\\b|\\\\u");
+
+    /** JShell allows these on a top-level type, and javac does not. */
+    private static final Set<Modifier> SCRIPT_MODIFIERS = Set.of(Modifier.STATIC, Modifier.PRIVATE, Modifier.PROTECTED);
+
+    private final String name;
+    private final String text;
+    private @Nullable FileStructure structure;
+
+    /** @param name without folders */
+    public JavaFile(String name, String text) {
+        this.name = name;
+        this.text = text;
+    }
 
     /** For text that came without a file name. */
     static JavaFile unnamed(String text) {
-        return new JavaFile(
-                new JavaFile("", text).typeNames().stream().findFirst().orElse("Solution") + SUFFIX, text);
+        JavaFile file = new JavaFile("", text);
+        JavaFile named = new JavaFile(file.typeNames().stream().findFirst().orElse("Solution") + SUFFIX, text);
+        named.structure = file.structure;
+        return named;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public String text() {
+        return text;
+    }
+
+    FileStructure structure() {
+        if (structure == null) {
+            structure = FileStructure.parse(text);
+        }
+        return structure;
     }
 
     /** Empty for the unnamed package. */
     public String packageName() {
-        Matcher found = PACKAGE.matcher(code());
-        return found.lookingAt() ? found.group(1) : "";
+        return structure().packageName();
     }
 
     /** The offset after the package declaration; 0 if there is none. */
     public int packageEnd() {
-        Matcher found = PACKAGE.matcher(code());
-        return found.lookingAt() ? found.end() : 0;
+        return structure().packageEnd();
     }
 
-    /** The import declarations, as written. */
+    /** The import declarations, in javac's layout. */
     public List<String> imports() {
-        return declarations().stream().filter(JavaFile::isImport).toList();
+        return structure().imports().stream()
+                .map(each -> each.toString().strip())
+                .toList();
+    }
+
+    /** The top-level types. */
+    public List<ClassTree> types() {
+        return TYPE_KEYWORD.matcher(text).find() ? structure().types() : List.of();
     }
 
     /** The simple names of the top-level types. */
     public List<String> typeNames() {
-        return declarations().stream()
-                .map(TYPE::matcher)
-                .filter(Matcher::lookingAt)
-                .map(type -> type.group(1))
+        return types().stream().map(type -> type.getSimpleName().toString()).toList();
+    }
+
+    public List<String> qualifiedTypeNames() {
+        return typeNames().stream().map(type -> qualified(packageName(), type)).toList();
+    }
+
+    static String qualified(String inPackage, String name) {
+        return inPackage.isEmpty() ? name : inPackage + "." + name;
+    }
+
+    /** The values of the string literals. */
+    public List<String> strings() {
+        return structure().strings().stream()
+                .map(each -> String.valueOf(each.getValue()))
                 .toList();
     }
 
+    /** This file with spaces in place of the types that have these qualified names, so that line numbers stay. */
+    public JavaFile without(Collection<String> qualifiedNames) {
+        StringBuilder rest = new StringBuilder(text);
+        for (ClassTree type : types()) {
+            if (qualifiedNames.contains(
+                    qualified(packageName(), type.getSimpleName().toString()))) {
+                int start = structure().start(type);
+                int end = structure().end(type);
+                for (int at = start; at < end; at++) {
+                    rest.setCharAt(at, text.charAt(at) == '\n' ? '\n' : ' ');
+                }
+            }
+        }
+        return text.contentEquals(rest) ? this : new JavaFile(name, rest.toString());
+    }
+
     public boolean usesWorkbookClass() {
-        return text.contains(WORKBOOK) && code().contains(WORKBOOK);
+        return text.contains("Workbook")
+                && structure().names().stream().anyMatch(each -> (each + ".").startsWith(WORKBOOK + "."));
+    }
+
+    /** Whether it declares types, and javac's parser accepts all of it. */
+    boolean isValid() {
+        return !types().isEmpty() && structure().isValid();
+    }
+
+    /** Whether it has only a package declaration, imports, and types that a source file may have. A type may have errors. */
+    boolean hasOnlyFileDeclarations() {
+        return structure().hasOnlyDeclarations()
+                && types().stream()
+                        .allMatch(
+                                type -> Collections.disjoint(type.getModifiers().getFlags(), SCRIPT_MODIFIERS));
     }
 
     /** False for a script that has methods, statements or commands outside of classes. */
     boolean isCompilationUnit() {
-        List<String> rest =
-                declarations().stream().dropWhile(JavaFile::isImport).toList();
-        return usesWorkbookClass()
-                || (!rest.isEmpty()
-                        && isType(rest.get(0))
-                        && (rest.stream().allMatch(JavaFile::isType) || hasAStrayBrace()));
-    }
-
-    /** One brace too many makes the members after it look like a script. */
-    private boolean hasAStrayBrace() {
-        return code().chars()
-                        .map(each -> each == '{' ? 1 : each == '}' ? -1 : 0)
-                        .sum()
-                < 0;
-    }
-
-    String code() {
-        return JavaOutline.of(text).code();
-    }
-
-    /** What follows the package declaration, without comments. */
-    List<String> declarations() {
-        return split(code().substring(packageEnd()));
-    }
-
-    static boolean isImport(String code) {
-        return IMPORT.matcher(code).matches();
-    }
-
-    static boolean isType(String code) {
-        return TYPE.matcher(code).lookingAt();
-    }
-
-    /** Cuts code without comments after each outermost semicolon and closing brace. */
-    static List<String> split(String code) {
-        List<String> parts = new ArrayList<>();
-        int depth = 0;
-        int start = 0;
-        for (int at = 0; at < code.length(); at++) {
-            char next = code.charAt(at);
-            depth += "({".indexOf(next) >= 0 ? 1 : ")}".indexOf(next) >= 0 ? -1 : 0;
-            if (depth == 0 && ";}".indexOf(next) >= 0) {
-                parts.add(code.substring(start, at + 1).strip());
-                start = at + 1;
-            }
+        if (usesWorkbookClass() || (isValid() && hasOnlyFileDeclarations())) {
+            return true;
         }
-        parts.add(code.substring(start).strip());
-        parts.removeAll(List.of("", ";"));
-        return parts;
+        List<String> lines = text.lines().toList();
+        int end = InputReader.endOfTypes(lines, 0);
+        String rest = String.join("\n", lines.subList(end, lines.size()));
+        // One brace too many makes the members after it look like a script.
+        return (end > 0 && !JavaOutline.of(rest).hasCode())
+                || (!types().isEmpty() && JavaOutline.of(text).hasStrayBrace());
     }
 }

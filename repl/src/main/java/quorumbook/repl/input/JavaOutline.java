@@ -1,32 +1,56 @@
 package quorumbook.repl.input;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
- * Follows Java line by line, just far enough to know whether a brace, a comment or a text block is open, and where the
- * last token ends. Whether the text is valid Java is for javac to say.
+ * Follows Java that may be unfinished line by line, just far enough to know whether a brace, a comment or a text block is open.
+ * Questions about structure go to javac's parser; see {@link JavaFile}.
  */
 final class JavaOutline {
     private static final String TEXT_BLOCK = "\"\"\"";
 
-    /** The text with comments blanked out and literals emptied, so that offsets stay the same. */
+    /** An escaped backslash does not begin a Unicode escape (JLS 3.3). */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u++(\\p{XDigit}{4}))");
+
+    /** The text with comments blanked out and literals masked. Its offsets are those of the {@link #unescaped} text. */
     private final StringBuilder code = new StringBuilder();
 
     /** What ends the comment or text block that is open; empty if none is. */
     private String closer = "";
 
     private int braces;
+    private int parentheses;
     private char last;
     private boolean hasCode;
     private boolean hasUnclosedLiteral;
 
     static JavaOutline of(String text) {
         JavaOutline outline = new JavaOutline();
-        for (String line : text.split("\n", -1)) {
-            outline.add(line);
-        }
+        outline.add(text);
         return outline;
     }
 
-    void add(String line) {
+    /** Replaces the Unicode escapes, as javac does before it reads anything else. Only those of printable ASCII and line ends can change the structure, so the others stay. */
+    static String unescaped(String text) {
+        return !text.contains("\\u")
+                ? text
+                : ESCAPE.matcher(text).replaceAll(escape -> {
+                    char meant = escape.group(1) == null ? 0 : (char) Integer.parseInt(escape.group(1), 16);
+                    if (meant == '\n' || meant == '\r') {
+                        return "\n";
+                    }
+                    return meant < ' ' || meant > '~' ? "$0" : Matcher.quoteReplacement(String.valueOf(meant));
+                });
+    }
+
+    void add(String typed) {
+        for (String line : unescaped(typed).split("\n", -1)) {
+            addUnescaped(line);
+        }
+    }
+
+    private void addUnescaped(String line) {
         int at = 0;
         while (at < line.length()) {
             at = closer.isEmpty() ? inCode(line, at) : inCommentOrTextBlock(line, at);
@@ -55,6 +79,7 @@ final class JavaOutline {
             return literal(line, at);
         }
         braces += next == '{' ? 1 : next == '}' ? -1 : 0;
+        parentheses = next == ';' ? 0 : parentheses + (next == '(' ? 1 : next == ')' ? -1 : 0);
         code.append(next);
         return at + 1;
     }
@@ -78,7 +103,7 @@ final class JavaOutline {
         }
         hasUnclosedLiteral |= end >= line.length();
         end = Math.min(line.length(), end + 1);
-        code.append(String.valueOf(quote).repeat(end - start));
+        code.append(quote).append("~".repeat(end - start - 1));
         return end;
     }
 
@@ -93,7 +118,11 @@ final class JavaOutline {
     }
 
     boolean endsDeclaration() {
-        return !isOpen() && (last == ';' || last == '}');
+        return closer.isEmpty() && braces <= 0 && parentheses <= 0 && (last == ';' || last == '}');
+    }
+
+    boolean hasStrayBrace() {
+        return braces < 0;
     }
 
     boolean hasCode() {

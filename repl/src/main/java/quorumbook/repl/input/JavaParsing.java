@@ -4,6 +4,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.net.URI;
 import java.util.List;
 import javax.tools.DiagnosticListener;
@@ -13,17 +14,24 @@ import javax.tools.ToolProvider;
 
 /** Runs javac's parser on a source file that is in memory. */
 public final class JavaParsing {
+    /** The name of that file, which no class of a learner has. */
+    static final String FILE_NAME = "$Source";
+
+    /** With an empty processor path, javac does not open every jar of our class path to look for plug-ins. */
+    private static final List<String> OPTIONS = List.of("-proc:none", "--processor-path", "");
+
     private JavaParsing() {}
 
     public static JavacTask task(String source, DiagnosticListener<JavaFileObject> diagnostics) {
-        JavaFileObject file = new SimpleJavaFileObject(URI.create("string:///W.java"), JavaFileObject.Kind.SOURCE) {
-            @Override
-            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                return source;
-            }
-        };
+        JavaFileObject file =
+                new SimpleJavaFileObject(URI.create("string:///" + FILE_NAME + ".java"), JavaFileObject.Kind.SOURCE) {
+                    @Override
+                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                        return source;
+                    }
+                };
         return (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, diagnostics, List.of("-proc:none"), null, List.of(file));
+                .getTask(Writer.nullWriter(), null, diagnostics, OPTIONS, null, List.of(file));
     }
 
     public static CompilationUnitTree parse(JavacTask task) {

@@ -28,19 +28,16 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
                 input.lines().takeWhile(line -> !line.startsWith(END)).toList();
         if (lines.isEmpty() || !beginsFile(lines.get(0))) {
             return Optional.of(input)
-                    .filter(text -> text.contains("package"))
+                    .filter(text -> text.contains("package") || text.contains("\\u"))
                     .map(JavaFile::unnamed)
                     .filter(file -> file.packageEnd() > 0)
                     .map(file -> new JavaSources(List.of(file), false));
         }
         List<JavaFile> files = new ArrayList<>();
-        int start = 0;
-        for (int next = 1; next <= lines.size(); next++) {
-            if (next == lines.size() || beginsFile(lines.get(next))) {
-                files.add(new JavaFile(
-                        lines.get(start).substring(BEGIN.length()), String.join("\n", lines.subList(start + 1, next))));
-                start = next;
-            }
+        for (int start = 0; start < lines.size(); start = endOfFile(lines, start)) {
+            files.add(new JavaFile(
+                    lines.get(start).substring(BEGIN.length()),
+                    String.join("\n", lines.subList(start + 1, endOfFile(lines, start)))));
         }
         return Optional.of(new JavaSources(files, true));
     }
@@ -54,6 +51,14 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
 
     public static boolean beginsFile(String line) {
         return line.startsWith(BEGIN) && line.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
+    }
+
+    /** The index after the last line of the one file whose mark is at {@code start}. */
+    static int endOfFile(List<String> lines, int start) {
+        return IntStream.range(start + 1, lines.size())
+                .filter(line -> beginsFile(lines.get(line)) || lines.get(line).startsWith(END))
+                .findFirst()
+                .orElse(lines.size());
     }
 
     /** The index after the last line of the marked files that begin at {@code start}. */

@@ -54,9 +54,24 @@ final class LineNormalizer {
 
     NormalizedText normalize() {
         while (taken < lines.size()) {
-            result.append(next()).append('\n');
+            int end = endOfValidJava();
+            result.append(end > taken ? take(end) : next()).append('\n');
         }
         return new NormalizedText(result.toString(), firstLines);
+    }
+
+    /** A source file that javac accepts is never corrected. Returns {@code taken} if none begins here. */
+    private int endOfValidJava() {
+        int end = JavaSources.beginsFile(lines.get(taken))
+                ? JavaSources.endOfFile(lines, taken)
+                : taken == 0 ? lines.size() : taken;
+        return new JavaFile("", String.join("\n", lines.subList(taken, end))).isValid() ? end : taken;
+    }
+
+    private String take(int end) {
+        String text = String.join("\n", lines.subList(taken, end));
+        taken = end;
+        return text;
     }
 
     private void note(Correction correction) {

@@ -1,63 +1,161 @@
 package quorumbook.repl.input;
 
+import com.sun.source.tree.AnnotatedTypeTree;
+import com.sun.source.tree.ArrayTypeTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 
 /** A file that only declares types does nothing by itself: it counts on whoever runs it to call {@code main}. */
-final class MainMethod {
-    private static final String SPACE = "(?:\\s|//[^\n]*+|/\\*[\\s\\S]*?\\*/)*+";
-    private static final String MODIFIERS =
-            "(?:(?:@(?!interface)[\\w.]+(?:\\([^)]*+\\))?|\\b(?:public|abstract|final|static|sealed|non-sealed|strictfp)\\b)"
-                    + SPACE + ")*+";
-    private static final Pattern DECLARATION = Pattern.compile(SPACE + "(?:(?:package|import)\\s[\\s\\S]*|" + MODIFIERS
-            + "(?:class|interface|@interface|enum|record)\\s+(\\w+)[\\s\\S]*)?");
-    private static final Pattern MAIN =
-            Pattern.compile("\\bstatic\\s+(?:\\w+\\s+){0,3}void\\s+main\\s*\\(\\s*(?:final\\s+)?String\\b");
-
-    private static final Pattern MENTION = Pattern.compile("\\bmain\\s*\\(");
-
-    private static final Pattern OTHER_METHOD =
-            Pattern.compile("(?![^{]*\\b(?:private|main)\\b)[^={]*\\s\\p{Ll}\\w*+\\s*+\\(");
+public final class MainMethod {
+    private static final String NO_ARGUMENTS = "[0]";
+    private static final Pattern CALL =
+            Pattern.compile("([\\p{javaJavaIdentifierPart}.]+)\\.main\\(new String(\\[0]|\\[] \\{.*})\\);");
 
     private MainMethod() {}
 
+    /**
+     * A call as this class writes it.
+     *
+     * @param type a dotted name for a nested class
+     */
+    public record Call(String type, boolean hasArguments) {
+        public static Optional<Call> of(String input) {
+            return Optional.of(CALL.matcher(input.strip()))
+                    .filter(Matcher::matches)
+                    .map(call -> new Call(call.group(1), !call.group(2).equals(NO_ARGUMENTS)));
+        }
+
+        public String topLevelType() {
+            return type.replaceFirst("\\..*", "");
+        }
+
+        /** Whether the method that it calls uses its parameter, according to the latest of these inputs that declares it. */
+        public boolean readsArguments(List<String> inputs) {
+            return inputs.stream()
+                    .flatMap(input -> mains(file(input)))
+                    .filter(main -> main.type().equals(type))
+                    .reduce((earlier, later) -> later)
+                    .filter(Main::readsArguments)
+                    .isPresent();
+        }
+    }
+
+    /** @param rank the lowest is run */
+    private record Main(String type, MethodTree method, int rank) {
+        boolean readsArguments() {
+            String parameter = method.getParameters().get(0).getName().toString();
+            return new JavaWords(String.valueOf(method.getBody())).contain(parameter);
+        }
+    }
+
     /** Whether a class has a method besides {@code main} that a check could call. */
     static boolean hasOtherMethods(List<String> inputs) {
-        return declarations(inputs).stream()
-                .map(java -> JavaOutline.of(java).code())
-                .flatMap(type -> JavaFile.split(type.substring(type.indexOf('{') + 1)).stream())
-                .anyMatch(member -> OTHER_METHOD.matcher(member).lookingAt());
+        return files(inputs).stream()
+                .flatMap(file -> file.types().stream())
+                .flatMap(MainMethod::methods)
+                .anyMatch(method -> method.getReturnType() != null
+                        && !method.getName().contentEquals("main")
+                        && !method.getModifiers().getFlags().contains(Modifier.PRIVATE));
     }
 
-    /** Of several source files, only the one that the learner named is run. */
-    private static List<String> declarations(List<String> inputs) {
-        return inputs.stream()
-                .filter(input -> Language.of(input) != Language.COMMAND)
-                .flatMap(
-                        input -> JavaSources.of(input)
-                                .map(sources -> sources.files().get(0).declarations())
-                                .orElse(List.of(input))
-                                .stream())
-                .toList();
-    }
-
-    /** Adds the call, if all Java of the inputs are declarations and none of them calls it. */
-    static void call(List<String> inputs) {
-        List<String> java = declarations(inputs);
+    /** The inputs with the call after the last Java, if that only declares types and one of them has a {@code main}. */
+    public static Optional<List<String>> withCall(List<String> inputs, List<String> arguments) {
+        List<JavaFile> files = files(inputs);
+        Optional<Main> main = files.stream().flatMap(MainMethod::mains).min(Comparator.comparingInt(Main::rank));
+        if (main.isEmpty() || !files.stream().allMatch(MainMethod::onlyDeclares)) {
+            return Optional.empty();
+        }
         int last = IntStream.range(0, inputs.size())
                 .filter(index -> Language.of(inputs.get(index)) != Language.COMMAND)
                 .max()
-                .orElse(0);
-        String code = JavaOutline.of(String.join("\n", java)).code();
-        if (MENTION.matcher(code).results().count() == 1
-                && java.stream().allMatch(input -> DECLARATION.matcher(input).matches())) {
-            java.stream()
-                    .filter(input -> MAIN.matcher(input).find())
-                    .map(DECLARATION::matcher)
-                    .filter(type -> type.matches() && type.group(1) != null)
-                    .findFirst()
-                    .ifPresent(type -> inputs.add(last + 1, type.group(1) + ".main(new String[0]);"));
-        }
+                .orElseThrow();
+        List<String> all = new ArrayList<>(inputs);
+        all.add(last + 1, main.get().type() + ".main(new String" + array(arguments) + ");");
+        return Optional.of(all);
+    }
+
+    /** A type of this input that has a method named {@code main}, if it has none that can be run. */
+    public static Optional<String> typeWithWrongSignature(String input) {
+        JavaFile file = file(input);
+        return !input.contains("main") || mains(file).findAny().isPresent()
+                ? Optional.empty()
+                : file.types().stream()
+                        .filter(type ->
+                                methods(type).anyMatch(each -> each.getName().contentEquals("main")))
+                        .map(type -> type.getSimpleName().toString())
+                        .findFirst();
+    }
+
+    /** JShell takes an import without its semicolon. A source file with errors has been reported by javac. */
+    private static boolean onlyDeclares(JavaFile file) {
+        return !file.name().isEmpty()
+                || file.structure().hasOnlyDeclarations()
+                || FileStructure.parse(file.text() + "\n;").isValid();
+    }
+
+    private static String array(List<String> arguments) {
+        return arguments.isEmpty()
+                ? NO_ARGUMENTS
+                : arguments.stream()
+                        .map(each -> '"' + each.replaceAll("[\"\\\\]", "\\\\$0") + '"')
+                        .collect(Collectors.joining(", ", "[] {", "}"));
+    }
+
+    private static List<JavaFile> files(List<String> inputs) {
+        return inputs.stream()
+                .filter(input -> Language.of(input) != Language.COMMAND)
+                .map(MainMethod::file)
+                .toList();
+    }
+
+    /** Of several source files, only the one that the learner named is run. A snippet has no file name. */
+    private static JavaFile file(String input) {
+        return JavaSources.of(input).map(sources -> sources.files().get(0)).orElseGet(() -> new JavaFile("", input));
+    }
+
+    /** The public class comes first, then the one that the file is named after, then other top-level classes, then nested ones. */
+    private static Stream<Main> mains(JavaFile file) {
+        return file.types().stream().flatMap(type -> {
+            String name = type.getSimpleName().toString();
+            boolean isPublic = type.getModifiers().getFlags().contains(Modifier.PUBLIC);
+            return mains(type, name, isPublic ? 0 : file.name().equals(name + JavaFile.SUFFIX) ? 1 : 2);
+        });
+    }
+
+    private static Stream<Main> mains(ClassTree type, String name, int rank) {
+        return Stream.concat(
+                methods(type).filter(MainMethod::isMain).map(method -> new Main(name, method, rank)),
+                FileStructure.classesAmong(type.getMembers())
+                        .filter(nested -> !nested.getModifiers().getFlags().contains(Modifier.PRIVATE))
+                        .flatMap(nested -> mains(nested, name + "." + nested.getSimpleName(), rank + 3)));
+    }
+
+    private static Stream<MethodTree> methods(ClassTree type) {
+        return type.getMembers().stream().filter(MethodTree.class::isInstance).map(MethodTree.class::cast);
+    }
+
+    private static boolean isMain(MethodTree method) {
+        return method.getName().contentEquals("main")
+                && method.getModifiers().getFlags().contains(Modifier.STATIC)
+                && String.valueOf(method.getReturnType()).equals("void")
+                && method.getParameters().size() == 1
+                && unannotated(method.getParameters().get(0).getType()) instanceof ArrayTypeTree array
+                && List.of("String", "java.lang.String")
+                        .contains(FileStructure.dottedName(unannotated(array.getType())));
+    }
+
+    private static Tree unannotated(Tree type) {
+        return type instanceof AnnotatedTypeTree annotated ? annotated.getUnderlyingType() : type;
     }
 }

@@ -16,7 +16,7 @@ public record NormalizedText(String text, Map<Correction, Integer> firstLines) {
         firstLines = Collections.unmodifiableMap(new TreeMap<>(firstLines));
     }
 
-    /** Needs no compiler, so that a submission can be described before it is run. */
+    /** Compiles nothing, so that a submission can be described before it is run. */
     public static NormalizedText of(String text) {
         LineNormalizer first = new LineNormalizer(text, Set.of());
         NormalizedText normalized = first.normalize();

@@ -1,5 +1,6 @@
 package quorumbook.repl.input;
 
+import com.sun.source.tree.ImportTree;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,8 +24,8 @@ public final class SolutionFiles {
 
     private static final int MAX_FILES = 50;
     private static final int MAX_NAME_LENGTH = 200;
+    private static final Pattern COMMAND_LINE = Pattern.compile("(?m)^\\h*+" + COMMAND + "(.*)");
     private static final Pattern DOTTED_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]++");
-    private static final Pattern DECLARED = Pattern.compile("(?<![.\\w])(?:class|interface|enum|record)\\s++(\\w++)");
 
     private final Neighbours neighbours;
     private final List<String> root;
@@ -77,10 +77,18 @@ public final class SolutionFiles {
     }
 
     static String commands(String text) {
-        return text.lines()
-                .map(String::strip)
-                .filter(line -> line.startsWith(COMMAND))
-                .map(line -> line.substring(COMMAND.length()).strip() + "\n")
+        if (!text.contains(COMMAND)) {
+            return "";
+        }
+        FileStructure file = FileStructure.parse(text);
+        return COMMAND_LINE
+                .matcher(text)
+                .results()
+                .filter(line -> file.strings().stream()
+                        .noneMatch(block -> file.start(block) < line.start()
+                                && line.start() < file.end(block)
+                                && String.valueOf(block.getValue()).contains(COMMAND)))
+                .map(line -> line.group(1).strip() + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -93,8 +101,7 @@ public final class SolutionFiles {
 
     private void add(JavaFile file) {
         files.add(file);
-        String inPackage = file.packageName();
-        file.typeNames().forEach(type -> tried.add(qualified(inPackage, type)));
+        tried.addAll(file.qualifiedTypeNames());
     }
 
     /** Looks in the package's folder, as javac does, and then beside the solution, since course sites drop folders. */
@@ -117,14 +124,10 @@ public final class SolutionFiles {
 
     /** Every qualified name that a name in the file may stand for. A string counts, since a setting may name a class. */
     private static Stream<String> possibleClasses(JavaFile file) {
-        String code = file.code();
         List<String> packages = new ArrayList<>(List.of(file.packageName()));
-        Set<String> resolved = DECLARED.matcher(code)
-                .results()
-                .map(found -> found.group(1))
-                .collect(Collectors.toCollection(HashSet::new));
-        for (String declaration : file.imports()) {
-            String name = declaration.replaceAll("^import\\s++(?:static\\s)?|[\\s;]", "");
+        Set<String> resolved = new HashSet<>(file.structure().declaredTypes());
+        for (ImportTree declaration : file.structure().imports()) {
+            String name = FileStructure.dottedName(declaration.getQualifiedIdentifier());
             resolved.add(name.substring(name.lastIndexOf('.') + 1));
             if (name.endsWith(".*")
                     && name.length() < MAX_NAME_LENGTH
@@ -133,28 +136,17 @@ public final class SolutionFiles {
                 packages.add(name.substring(0, name.length() - 2));
             }
         }
-        return DOTTED_NAME
-                .matcher(file.text())
-                .results()
-                .filter(found -> isCodeOrWholeString(found, code, file.text()))
-                .map(MatchResult::group)
+        return Stream.concat(
+                        file.structure().names().stream().map(name -> name.replace(".*", "")),
+                        file.strings().stream().filter(DOTTED_NAME.asMatchPredicate()))
                 .filter(name -> name.length() < MAX_NAME_LENGTH)
                 .distinct()
                 .map(SolutionFiles::steps)
                 .filter(steps -> !steps.isEmpty() && !resolved.contains(steps.get(0)))
                 .flatMap(steps -> Stream.concat(
-                        packages.stream().map(each -> qualified(each, steps.get(0))),
+                        packages.stream().map(each -> JavaFile.qualified(each, steps.get(0))),
                         IntStream.rangeClosed(2, steps.size())
                                 .mapToObj(count -> String.join(".", steps.subList(0, count)))));
-    }
-
-    private static boolean isCodeOrWholeString(MatchResult name, String code, String text) {
-        return code.startsWith(name.group(), name.start())
-                || (code.startsWith("\"", name.start()) && text.startsWith('"' + name.group() + '"', name.start() - 1));
-    }
-
-    private static String qualified(String inPackage, String name) {
-        return inPackage.isEmpty() ? name : inPackage + "." + name;
     }
 
     private static List<String> steps(String name) {

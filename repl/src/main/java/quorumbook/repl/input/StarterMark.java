@@ -17,8 +17,9 @@ public final class StarterMark {
         return source.contains(MARK) && source.contains(checksum(source));
     }
 
-    private static String checksum(String source) {
-        String outline = JavaOutline.of(source).code();
+    private static String checksum(String written) {
+        String source = JavaOutline.unescaped(written);
+        String outline = JavaOutline.of(written).code();
         boolean hasTextBlock = source.contains("\"\"\"");
         StringBuilder code = new StringBuilder();
         for (int at = 0; at < outline.length(); at++) {

@@ -49,6 +49,10 @@ public final class OwnLibraries {
                         .toList();
     }
 
+    public static boolean contain(Path library) {
+        return packages.containsKey(library.toAbsolutePath().normalize());
+    }
+
     /** Those with a package that the text names, in an import or in a setting. */
     public static List<Path> usedBy(String submission) {
         return packages.entrySet().stream()

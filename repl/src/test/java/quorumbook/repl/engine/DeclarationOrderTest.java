@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 /** Methods and types work in any order, as they do in a Java source file. */
 class DeclarationOrderTest {
@@ -72,6 +74,68 @@ class DeclarationOrderTest {
 
         assertThat(shown)
                 .filteredOn(line -> line.contains("The libraries here are"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aSealedTypeHasItsSubclassesInOtherSnippets() {
+        assertThat(valueAfter(
+                        "List.of(first, new Early(), new Open(), new Outer.Nested()).size() + first.path()",
+                        "record Early() implements Change<String> {}",
+                        "sealed interface Change<T> { default String path() { return \"\"; } }",
+                        "sealed interface Edit extends Change<String> {}",
+                        "non-sealed class Open implements Change<String> {}",
+                        "record Added(@Override String path) implements Edit {}",
+                        "Change<String> first = new Added(\"/a\");",
+                        "class Outer { record Nested() implements Edit {} }"))
+                .endsWith("\"4/a\"");
+        assertThat(java.definitions())
+                .contains(
+                        "sealed interface Edit extends Change<String> {}",
+                        "non-sealed class Open implements Change<String> {}");
+    }
+
+    @Test
+    void aTypeWithItsSubclassesInsideStaysSealed() {
+        assertThat(valueAfter("Shape.class.isSealed()", "sealed interface Shape { record Dot() implements Shape {} }"))
+                .endsWith("==> true");
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void aSwitchOverASealedTypeNeedsNoDefault() {
+        assertThat(
+                        valueAfter(
+                                "size(new Dot()) + count(new Line()) + switch ((Shape) new Line()) { case Dot d -> 0; case Line l -> 100; }",
+                                "sealed interface Shape {} record Dot() implements Shape {} record Line() implements Shape {}",
+                                "synchronized int size(Shape s) { switch (s) { case Dot d -> { return 1; } case Line l -> { return 2; } } }",
+                                "int count(Shape s) { int n = 0; switch (s) { case Dot d: break; case Line l: n = 10; } return n; }"))
+                .endsWith("==> 111");
+    }
+
+    @Test
+    void modifiersMayFollowAnAnnotation() {
+        assertThat(valueAfter(
+                        "f()",
+                        "@SuppressWarnings(\"public\") public final class Box { static int size = 3; }",
+                        "@SuppressWarnings({\"a\"}) private static synchronized int f() { return Box.size; }"))
+                .endsWith("==> 3");
+    }
+
+    @Test
+    void aCallOfAnotherOverloadGetsAdviceAndRecursionDoesNot() {
+        java.evaluate("int width(String name) { return name.length(); }");
+
+        assertThat(java.evaluate("int width(int n) { return width(\"\" + n); }")
+                        .shown()
+                        .toString())
+                .contains("put both into a class");
+        assertThat(java.evaluate("int width(Object o) { return width(o.toString()); }")
+                        .shown()
+                        .toString())
+                .contains("put both into a class");
+        assertThat(java.evaluate("int width(int a, int b) { return a == 0 ? b : width(a - 1, b); }")
+                        .shown())
                 .hasSize(1);
     }
 }

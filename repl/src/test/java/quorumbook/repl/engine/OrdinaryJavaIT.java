@@ -211,4 +211,84 @@ final class OrdinaryJavaIT {
         assertReturns("step()", "5");
         assertThat(java.definitions()).contains(field, method.formatted(5));
     }
+
+    private String openWithPlaces(String program, String body, String places) {
+        return type(SolutionFiles.submission(
+                program + ".java",
+                "class %s { static Object go() { return %s; } }".formatted(program, body),
+                path -> Optional.of("class Places { %s }".formatted(places))));
+    }
+
+    @Test
+    void twoProgramsMayShareAHelper() throws Exception {
+        openWithPlaces("Foreman", "Places.jobs", "static final int jobs = 1;");
+        assertThat(openWithPlaces("Packer", "Places.jobs + 10", "static final int jobs = 1;"))
+                .isEqualTo("|  created class Packer, Places");
+        assertThat(type("Foreman.go() + \"/\" + Packer.go()")).endsWith("\"1/11\"");
+        assertReturns("go()", "11");
+
+        assertThat(open("Places.java", "class Places { static final int jobs = 2; }"))
+                .contains("Foreman.java now uses the classes that came with Places.java");
+        assertThat(type("Foreman.go() + \"/\" + Packer.go()")).endsWith("\"2/12\"");
+
+        java.drop("Packer");
+        assertThat(type("Foreman.go()")).endsWith("==> 2");
+        assertThat(openWithPlaces("Packer", "Places.tasks", "static int tasks;"))
+                .contains("Foreman.java was removed");
+        assertThat(type("class Places {}")).contains("Packer.java was removed");
+    }
+
+    @Test
+    void twoFilesMayEachDeclareAClassOfOneName() {
+        open("A.java", "package a; class A { static int f() { return Help.n; } } class Help { static int n = 1; }");
+        open("B.java", "package b; class B { static int f() { return Help.n; } } class Help { static int n = 20; }");
+        open("C.java", "package a; class C { static int f() { return Help.n; } } class Help { static int n = 1; }");
+
+        assertThat(type("A.f() + B.f() + C.f() + Help.n")).endsWith("==> 23");
+    }
+
+    @Test
+    void aMainThatNeedsArgumentsOrCannotBeRunGetsAdvice() {
+        String program = "class A { public static void main(String[] args) { %s } }";
+
+        assertThat(open("A.java", program.formatted("args[0].length();"))).contains("A.main(new String[] {");
+        assertThat(open("A.java", program.formatted("if (args.length == 0) System.exit(2);")))
+                .contains("main was called without arguments");
+        assertThat(open("A.java", program.formatted("throw new Error();"))).doesNotContain("without arguments");
+        assertThat(open("A.java", "class A { public void main(String[] args) {} }"))
+                .contains("is not run");
+    }
+
+    @Test
+    void aWorkerGetsAConstantThatOnlyLooksLikeAClientsCall() throws Exception {
+        type("String name = \"report.txt\";\nint f() { return name.length(); }");
+        assertReturns("f()", "10");
+    }
+
+    @Test
+    void aClassInALibrarysPackageLogsAndTheLibraryDoesNot() {
+        open("Roster.java", """
+                package org.apache.zookeeper.homework;
+                public class Roster {
+                    public static void main(String[] args) throws Exception {
+                        org.slf4j.LoggerFactory.getLogger(Roster.class).error("own name");
+                        org.slf4j.LoggerFactory.getLogger(ZooKeeper.class).info("borrowed name");
+                        Class.forName(ZooKeeper.class.getName());
+                    }
+                }""");
+
+        assertThat(heard.err().lines())
+                .containsExactly(
+                        "ERROR org.apache.zookeeper.homework.Roster - own name",
+                        "INFO org.apache.zookeeper.ZooKeeper - borrowed name");
+    }
+
+    @Test
+    void aClassWithoutAPackageFindsAResourceByARelativeName() {
+        open(
+                "A.java",
+                "class A { static boolean found = A.class.getResource(\"kafka/kafka-version.properties\") != null; }");
+
+        assertThat(type("A.found")).endsWith("==> true");
+    }
 }

@@ -67,6 +67,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                             Span.faint(Message.of("{0}, {1} lines, from the exercise's beginning:", file, lines))));
             workbook.navigator().reset();
             workbook.session().interpreters().files().add(file, latest);
+            ResourceFolder.advice(file, latest).ifPresent(workbook.screen()::show);
             return Optional.of(latest + "\n/check\n");
         }
 

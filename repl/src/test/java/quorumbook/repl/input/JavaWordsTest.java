@@ -1,4 +1,4 @@
-package quorumbook.repl.engine;
+package quorumbook.repl.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
