@@ -43,6 +43,7 @@ public final class Interpreters implements AutoCloseable {
     private static final AtomicInteger COPY_FOLDERS = new AtomicInteger();
 
     private final Screen screen;
+    private final ScreenOutput output;
     private final Supplier<LearnerJava> opening;
     private final WarmPool pool;
     private final LearnerPrograms programs;
@@ -55,14 +56,15 @@ public final class Interpreters implements AutoCloseable {
 
     /** @param unstarted why one of the JVMs did not start, if one did not */
     private Interpreters(
-            Screen screen,
+            ScreenOutput output,
             WarmPool pool,
             Supplier<LearnerJava> opening,
             Supplier<Optional<String>> unstarted,
             CommandLineTools tools,
             Optional<Sandbox> sandbox) {
         this.sandbox = sandbox;
-        this.screen = screen;
+        this.screen = output.screen();
+        this.output = output;
         this.pool = pool;
         this.opening = opening;
         this.unstarted = unstarted;
@@ -88,7 +90,7 @@ public final class Interpreters implements AutoCloseable {
                 pipes);
         Path copies = program.run().folder().resolve("copies-" + COPY_FOLDERS.incrementAndGet());
         return new Interpreters(
-                screen,
+                output,
                 station.warmPool(),
                 () -> LearnerJava.open(LearnerArchive.settings().on(ground), output),
                 ground::trouble,
@@ -105,12 +107,13 @@ public final class Interpreters implements AutoCloseable {
      */
     public static Interpreters sandboxed(Program program, Screen screen) {
         Sandbox sandbox = program.sandbox();
-        Output output = sandbox.capped(new ScreenOutput(screen));
+        ScreenOutput onScreen = new ScreenOutput(screen);
+        Output output = sandbox.capped(onScreen);
         Pipes pipes = new Pipes(output, new ToolFiles.InMemory());
         KafkaTools kafka =
                 KafkaTools.open(() -> ClassPaths.kafkaTools(program.places().home()), sandbox.ground(), pipes);
         return new Interpreters(
-                screen,
+                onScreen,
                 WarmPool.of(sandbox.settings()),
                 () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
                 sandbox.ground()::trouble,
@@ -222,6 +225,9 @@ public final class Interpreters implements AutoCloseable {
         Evaluation evaluation = define(source);
         Page.Writing page = Page.writing();
         evaluation.results().forEach(result -> show(page, result));
+        evaluation.results().stream()
+                .filter(Result.Thrown.class::isInstance)
+                .forEach(thrown -> output.keepError("\n" + String.join("\n", thrown.shown())));
         sandbox.ifPresent(each -> each.judge(evaluation));
         screen.show(page.done());
         return evaluation;
@@ -241,9 +247,16 @@ public final class Interpreters implements AutoCloseable {
     private static void show(Page.Writing page, Result result) {
         if (result instanceof Result.Ended) {
             result.shown().forEach(sentence -> page.indented(3, Span.bad(sentence)));
+        } else if (result instanceof Result.Note) {
+            result.shown().forEach(sentence -> page.indented(3, Span.warning(sentence)));
         } else if (!result.shown().isEmpty()) {
             page.verbatim(result.succeeded() ? Tone.PLAIN : Tone.BAD, Texts.join("\n", result.shown()));
         }
+    }
+
+    /** The exceptions and error messages that Java and the tools have shown since the last call. */
+    public String takeErrors() {
+        return output.takeErrors();
     }
 
     public CommandLineTools tools() {

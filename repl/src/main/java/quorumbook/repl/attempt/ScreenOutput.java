@@ -6,15 +6,46 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** What a running program says and asks, on the screen. */
-record ScreenOutput(Screen screen) implements Output {
+/** What a running program says and asks, on the screen. It keeps the start of what may be error messages. */
+final class ScreenOutput implements Output {
+    private static final int MAX_ERROR_TEXT = 16 << 10;
+
+    private final Screen screen;
+
+    // Guarded by this.
+    private final StringBuilder errors = new StringBuilder();
+
+    ScreenOutput(Screen screen) {
+        this.screen = screen;
+    }
+
+    Screen screen() {
+        return screen;
+    }
+
+    synchronized void keepError(String text) {
+        errors.append(text, 0, Math.min(text.length(), MAX_ERROR_TEXT - errors.length()));
+    }
+
+    /** What was kept since the last call. */
+    synchronized String takeErrors() {
+        String text = errors.toString();
+        errors.setLength(0);
+        return text;
+    }
+
     @Override
     public void out(String text) {
+        // Several of Kafka's tools print their errors here.
+        if (text.contains("Exception") || text.contains("Error")) {
+            keepError(text);
+        }
         screen.stream(Screen.Stream.OUT, text);
     }
 
     @Override
     public void err(String text) {
+        keepError(text);
         screen.stream(Screen.Stream.ERR, text);
     }
 

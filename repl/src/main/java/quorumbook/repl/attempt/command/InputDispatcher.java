@@ -14,6 +14,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.course.Glossary;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.engine.tools.ZkTool;
 import quorumbook.repl.input.InputReader;
@@ -122,10 +123,22 @@ public final class InputDispatcher implements InputRunner {
             case COMMAND -> command(session, input);
             case SHELL -> shell(session, ShellLines.of(input));
             case ZK_SERVER -> ZkFileLine.isOne(input) ? zkFiles(session, input) : zkServer(session, input);
-            case ZK -> zk(session, input) ? Turn.DONE : Turn.FAILED;
-            case KAFKA -> afterMetadataHasSpread(session, kafka(session, input));
-            case JAVA -> javaOrShell(session, input);
+            case ZK -> offeringExplanations(session, zk(session, input) ? Turn.DONE : Turn.FAILED);
+            case KAFKA -> offeringExplanations(session, afterMetadataHasSpread(session, kafka(session, input)));
+            case JAVA -> offeringExplanations(session, javaOrShell(session, input));
         };
+    }
+
+    /** A submission has no {@code /search}. */
+    private Turn offeringExplanations(AttemptSession session, Turn turn) {
+        String errors = session.interpreters().takeErrors();
+        if (!errors.isBlank() && !commands.isSubmission()) {
+            Glossary.errorsIn(errors).stream()
+                    .limit(2)
+                    .map(term -> Message.of("{0} explains this error.", "/search " + term))
+                    .forEach(offer -> session.screen().show(Page.of(Span.faint(offer))));
+        }
+        return turn;
     }
 
     private Turn failed(Span message) {

@@ -26,6 +26,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Paragraphs;
 import quorumbook.repl.i18n.TranslationException;
 
@@ -160,6 +161,11 @@ public final class Extractor {
                         .map(Extractor::word)
                         .toList());
         addAreas(home);
+        add(
+                "messages/glossary",
+                Glossary.entries().stream()
+                        .map(entry -> new SourceText(entry.english(), false, String.join(", ", entry.terms())))
+                        .toList());
     }
 
     private void addAreas(Path home) throws IOException {

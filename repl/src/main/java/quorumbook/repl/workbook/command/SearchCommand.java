@@ -6,15 +6,21 @@ import quorumbook.lessons.Syllabus;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.course.Glossary;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.LessonSearch;
 import quorumbook.repl.workbook.Workbook;
 
-/** Lists the lessons that contain some words, each with the command that opens the place. */
+/** Explains a common exception or setting, and lists the lessons that contain some words, each with the command that opens the place. */
 final class SearchCommand implements CommandHandler<Workbook> {
     /** So many fit on a screen of 24 rows. */
     private static final int WITH_EXCERPT = 5;
+
+    /** An explanation takes the rows of so many excerpts. */
+    private static final int EXPLANATION_SIZE = 2;
 
     @Override
     public Reply run(Workbook workbook, Words words) {
@@ -22,13 +28,17 @@ final class SearchCommand implements CommandHandler<Workbook> {
             return Reply.refused("Name what to look for, as in /search session timeout");
         }
         List<LessonSearch.Hit> hits = LessonSearch.find(workbook.book(), words.all());
-        if (hits.isEmpty()) {
+        List<Glossary.Entry> entries =
+                Glossary.search(words.text()).stream().limit(2).toList();
+        if (hits.isEmpty() && entries.isEmpty()) {
             return Reply.done(Page.of(
                     Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", words.text()))));
         }
         Syllabus syllabus = workbook.book().syllabus();
         Page.Writing page = Page.writing();
-        for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), WITH_EXCERPT))) {
+        entries.forEach(entry -> explain(entry, workbook.book(), page));
+        int excerpts = WITH_EXCERPT - EXPLANATION_SIZE * entries.size();
+        for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), excerpts))) {
             String command = "/goto " + syllabus.shortName(hit.lesson().id()) + " " + hit.part();
             page.indented(
                             2,
@@ -37,12 +47,23 @@ final class SearchCommand implements CommandHandler<Workbook> {
                     .indented(2, Span.plain(Message.of("  {0}", hit.excerpt())));
         }
         List<String> others = hits.stream()
-                .skip(WITH_EXCERPT)
+                .skip(excerpts)
                 .map(hit -> syllabus.shortName(hit.lesson().id()))
                 .toList();
         if (!others.isEmpty()) {
             page.line(Span.faint(Message.of("These lessons match too: {0}.", others)));
         }
         return Reply.done(page.done());
+    }
+
+    /** A teacher's course may not have the lesson. */
+    private static void explain(Glossary.Entry entry, Book book, Page.Writing page) {
+        page.markdown(entry.text(Translator.current()));
+        if (book.syllabus().lessons().contains(entry.lesson())) {
+            page.line(Span.faint(Message.of(
+                    "Lesson: {0} ({1})",
+                    "/goto " + book.syllabus().shortName(entry.lesson()), book.title(entry.lesson()))));
+        }
+        page.gap();
     }
 }

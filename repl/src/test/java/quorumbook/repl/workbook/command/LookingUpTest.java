@@ -17,6 +17,10 @@ class LookingUpTest extends AtThePrompt {
     @CsvSource({
         "MIN.insync.replicas, acks",
         "org.apache.zookeeper.KeeperException$BadVersionException:, compare-and-set",
+        "RecordTooLargeException, acks",
+        "message.max.bytes, acks",
+        "__consumer_offsets, offset-commits",
+        "CommitFailedException, consumer-groups",
         "session timeout, sessions"
     })
     void searchFindsSettingsExceptionsAndWords(String words, String lesson) {

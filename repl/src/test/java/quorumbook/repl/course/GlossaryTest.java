@@ -1,0 +1,93 @@
+package quorumbook.repl.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.cli.CliWrapperException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class GlossaryTest {
+    @Test
+    void everyEntryIsFoundByEachTermAndHasALessonAndATranslation() {
+        Book book =
+                Book.in(Path.of(System.getProperty("quorumbook.home", ".."))).withLanguage("zh");
+
+        assertThat(Glossary.entries()).hasSizeGreaterThan(30).allSatisfy(entry -> {
+            assertThat(book.syllabus().lessons()).contains(entry.lesson());
+            assertThat(entry.text(book.translator())).isNotEqualTo(entry.english());
+            assertThat(entry.terms())
+                    .allSatisfy(term -> assertThat(Glossary.search(term)).containsExactly(entry));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nonode                                                         | NoNodeException
+            session expired                                                | SessionExpiredException
+            acks=all                                                       | acks
+            NOT_ENOUGH_REPLICAS                                            | NotEnoughReplicasException
+            what is `max.poll.records`?                                    | CommitFailedException
+            org.apache.kafka.common.errors.RecordTooLargeException: 2 MB   | RecordTooLargeException
+            Node already exists: /a                                        | NodeExistsException
+            """)
+    void aTermIsFoundAsPeopleWriteIt(String query, String first) {
+        assertThat(Glossary.search(query))
+                .extracting(entry -> entry.terms().get(0))
+                .containsExactly(first);
+    }
+
+    @Test
+    void ordinaryWordsAndTheExceptionsOfTheJdkHaveNoEntry() {
+        assertThat(Glossary.search("session timeout")).isEmpty();
+        assertThat(Glossary.errorsIn("java.util.concurrent.TimeoutException java.util.ConcurrentModificationException"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "CONNECTIONLOSS",
+                "SESSIONEXPIRED",
+                "NONODE",
+                "NODEEXISTS",
+                "BADVERSION",
+                "NOTEMPTY",
+                "NOCHILDRENFOREPHEMERALS",
+                "NOAUTH",
+                "INVALIDACL"
+            })
+    void zooKeepersErrorIsKnownAsJavaAndAsZkCliPrintIt(KeeperException.Code code) {
+        KeeperException error = KeeperException.create(code, "/a");
+
+        assertThat(List.of(error.toString(), error.getMessage(), new CliWrapperException(error).getMessage()))
+                .allSatisfy(text -> assertThat(Glossary.errorsIn(text))
+                        .containsExactly(error.getClass().getSimpleName()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max.request.size",
+        "batch.size",
+        "linger.ms",
+        "acks",
+        "max.poll.records",
+        "auto.offset.reset",
+        "isolation.level"
+    })
+    void anEntryNamesTheClientsDefault(String setting) {
+        Object value = (ProducerConfig.configNames().contains(setting)
+                        ? ProducerConfig.configDef()
+                        : ConsumerConfig.configDef())
+                .defaultValues()
+                .get(setting);
+
+        assertThat(Glossary.search(setting).get(0).english()).containsPattern("\\b" + value + "\\b");
+    }
+}
