@@ -1,5 +1,6 @@
 package quorumbook.repl.cli.terminal;
 
+import java.util.ArrayList;
 import java.time.Duration;
 import java.util.List;
 import quorumbook.repl.page.look.Columns;
@@ -9,6 +10,9 @@ final class Pager {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration REST_OF_SEQUENCE = Duration.ofMillis(30);
     private static final int ESCAPE = 27;
+
+    /** So few rows are not worth a key press. */
+    static final int FEW = 3;
 
     private final Keys keys;
 
@@ -28,7 +32,20 @@ final class Pager {
         return fitting(rows, 0, columns, windowRows - 1);
     }
 
-    /** How many rows from there fit; a row wider than the window takes several. */
+    /** Drops empty rows, the last ones first, if the text is a few rows too long. Otherwise its top would scroll out of sight. */
+    static List<String> squeezed(List<String> rows, int columns, int windowRows) {
+        int surplus = rows.stream().mapToInt(row -> heightOf(row, columns)).sum() - (windowRows - 1);
+        List<String> kept = new ArrayList<>(rows);
+        for (int at = rows.size() - 1; at >= 0 && surplus > 0 && surplus <= FEW; at--) {
+            if (kept.get(at).isEmpty()) {
+                kept.remove(at);
+                surplus--;
+            }
+        }
+        return kept;
+    }
+
+    /** How many rows from there fit; a row wider than the window takes several. A rest of {@link #FEW} is included. */
     static int fitting(List<String> rows, int from, int columns, int room) {
         int taken = 0;
         int end = from;
@@ -40,7 +57,10 @@ final class Pager {
             taken += height;
             end++;
         }
-        return end - from;
+        int rest = rows.subList(end, Math.min(rows.size(), end + FEW + 1)).stream()
+                .mapToInt(row -> heightOf(row, columns))
+                .sum();
+        return (rest <= FEW ? rows.size() : end) - from;
     }
 
     private static int heightOf(String row, int columns) {

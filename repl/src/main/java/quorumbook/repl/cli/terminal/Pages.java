@@ -39,7 +39,8 @@ final class Pages {
     }
 
     /** All at once where nobody would turn them, or where somebody is typing ahead already. */
-    void show(List<String> rows) {
+    void show(List<String> all) {
+        List<String> rows = look.motion() == Look.Motion.APPENDS ? all : Pager.squeezed(all, columns(), windowRows());
         int first = Pager.firstScreen(rows, columns(), windowRows());
         if (first >= rows.size() || look.motion() == Look.Motion.APPENDS || !keys.isEmpty()) {
             outlet.print(rows);
@@ -67,7 +68,7 @@ final class Pages {
                 outlet.print(List.of(look.words("…")));
                 return;
             }
-            int count = turn == Pager.Turn.ROW ? 1 : Pager.fitting(rows, shown, columns(), windowRows() - 1);
+            int count = Pager.fitting(rows, shown, columns(), turn == Pager.Turn.ROW ? 1 : windowRows() - 1);
             outlet.print(rows.subList(shown, shown + count));
             shown += count;
         }
