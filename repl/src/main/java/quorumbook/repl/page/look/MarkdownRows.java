@@ -61,7 +61,11 @@ final class MarkdownRows {
             return list(list, width);
         }
         if (node instanceof FencedCodeBlock code) {
-            return code(code.getInfo().strip().split("\\s", 2)[0], code.getLiteral());
+            String language = code.getInfo().strip().split("\\s", 2)[0];
+            boolean wraps = List.of("java", "kafka").contains(language) && look.motion() != Look.Motion.APPENDS;
+            return code(
+                    language,
+                    wraps ? CodeWrapping.of(code.getLiteral(), width - CODE_MARGIN.length()) : code.getLiteral());
         }
         if (node instanceof IndentedCodeBlock code) {
             return code("", code.getLiteral());

@@ -1,5 +1,6 @@
 package quorumbook.repl.page.look;
 
+import quorumbook.repl.page.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -39,9 +40,9 @@ public final class PageWriter {
         }
         if (part instanceof Part.Verbatim verbatim) {
             Ink ink = Ink.of(verbatim.tone());
-            return Translator.current()
-                    .value(verbatim.text())
-                    .stripTrailing()
+            String text = Translator.current().value(verbatim.text()).stripTrailing();
+            boolean wraps = verbatim.tone() == Tone.CODE && look.motion() != Look.Motion.APPENDS;
+            return (wraps ? CodeWrapping.of(text, width) : text)
                     .lines()
                     .map(line -> line.isEmpty() ? Row.EMPTY : Row.of(ink, look.words(Harmless.inLine(line))))
                     .toList();

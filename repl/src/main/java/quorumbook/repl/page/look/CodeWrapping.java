@@ -1,0 +1,78 @@
+package quorumbook.repl.page.look;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Breaks long lines of Java and of Kafka's tools between words, so that they mean the same when they are copied from the screen. */
+final class CodeWrapping {
+    private static final String INDENT = "    ";
+    private static final String QUOTES = "\"\"\"";
+    private static final String CONTINUED = " \\";
+
+    private CodeWrapping() {}
+
+    static String of(String code, int width) {
+        List<String> lines = new ArrayList<>();
+        boolean inTextBlock = false;
+        for (String line : code.lines().toList()) {
+            // These commands have no continuation lines.
+            boolean isWhole = (inTextBlock && !line.stripLeading().startsWith(QUOTES)) || line.matches("(?:zk |/\\w|[{>]).*");
+            lines.addAll(isWhole ? List.of(line) : wrapped(line, width));
+            inTextBlock ^= line.split(QUOTES, -1).length % 2 == 0;
+        }
+        return String.join("\n", lines);
+    }
+
+    private static List<String> wrapped(String line, int width) {
+        String margin = " ".repeat(line.length() - line.stripLeading().length());
+        boolean isTool = line.matches("(?:(?:echo|seq|printf) .*\\| *)?kafka-.*");
+        boolean inBlock = !margin.isEmpty() || line.endsWith("{");
+        List<String> lines = new ArrayList<>();
+        String rest = line;
+        while (Columns.of(rest) > width) {
+            Break at = lastBreak(rest, width - (isTool ? CONTINUED.length() : 0), isTool, inBlock);
+            String prefix = at.inComment() ? margin + "// " : margin + INDENT;
+            if (at.index() <= prefix.length() + INDENT.length()) {
+                break;
+            }
+            lines.add(rest.substring(0, at.index()).stripTrailing() + (isTool ? CONTINUED : ""));
+            rest = prefix + rest.substring(at.index()).stripLeading();
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    private record Break(int index, boolean inComment) {}
+
+    /** The last place within the width that is outside quotes; index 0 if there is none. */
+    private static Break lastBreak(String line, int width, boolean isTool, boolean inBlock) {
+        Break last = new Break(0, false);
+        char quote = 0;
+        boolean inComment = false;
+        int first = line.stripLeading().startsWith(QUOTES) ? line.indexOf(QUOTES) + QUOTES.length() : 0;
+        for (int at = first + 1; at < line.length() && Columns.of(line.substring(0, at)) <= width; at++) {
+            char before = line.charAt(at - 1);
+            inComment |= !isTool && quote == 0 && line.startsWith("//", at - 1);
+            if (!inComment && (before == '"' || before == '\'') && !isEscaped(line, at - 1)) {
+                quote = quote == 0 ? before : quote == before ? 0 : quote;
+            }
+            boolean isGap = line.charAt(at) == ' ' || (inComment && Columns.of(before) == 2);
+            if (quote == 0 && (inComment || isTool ? isGap : (inBlock && isGap) || continuesJava(line, at))) {
+                last = new Break(at, inComment);
+            }
+        }
+        return last;
+    }
+
+    private static boolean isEscaped(String line, int at) {
+        return at > 0 && line.charAt(at - 1) == '\\' && !isEscaped(line, at - 1);
+    }
+
+    /** Outside a block, the first part must not be a complete statement, or Enter would run it. */
+    private static boolean continuesJava(String line, int at) {
+        char before = line.charAt(at - 1);
+        return line.charAt(at) == ' '
+                ? ",=+>|&?:{".indexOf(before) >= 0
+                : before == '(' && line.charAt(at) != ')';
+    }
+}
