@@ -1,5 +1,6 @@
 package quorumbook.repl.attempt.command;
 
+import quorumbook.labs.cluster.Condition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,9 @@ import quorumbook.repl.page.Tone;
 final class LogsCommand implements CommandHandler<AttemptSession> {
     private static final int USUAL = 20;
     private static final int SEARCHED = 20_000;
+
+    /** Enough lines to find the beginning of a long stack trace. */
+    private static final int CONTEXT = 400;
 
     @Override
     public List<String> choices(AttemptSession session, Words before) {
@@ -49,10 +53,32 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
                     session.attempt().cluster().spec().nodes().get(0).id()));
         }
         if (line.filters().isEmpty() && line.outputFile().isEmpty()) {
-            return shown(words.first(), read(session, words, USUAL));
+            return NodeId.parse(words.first()).isPresent()
+                    ? ofServer(session.attempt().cluster(), words)
+                    : shown(words.first(), read(session, words, USUAL));
         }
         session.interpreters().tools().print(line, () -> read(session, words, SEARCHED));
         return Reply.done(Page.empty());
+    }
+
+    private static Reply ofServer(Cluster cluster, Words words) {
+        NodeId server = Nodes.named(cluster, words.first());
+        if (!words.rest().isEmpty()) {
+            int lines = Integer.parseInt(words.rest());
+            return shown(words.first(), LogExcerpt.last(cluster.serverLog(server, lines + CONTEXT), lines));
+        }
+        List<String> log = LogExcerpt.withoutFrames(cluster.serverLog(server, CONTEXT));
+        Page page = shown(
+                        words.first(),
+                        cluster.condition(server) == Condition.DIED
+                                ? LogExcerpt.fromLastErrors(log, USUAL)
+                                : LogExcerpt.last(log, USUAL))
+                .page();
+        return Reply.done(
+                log.size() <= USUAL
+                        ? page
+                        : page.then(Page.of(Span.faint(
+                                Message.of("/logs {0} 100 shows more lines, with whole stack traces.", server)))));
     }
 
     private static List<String> read(AttemptSession session, Words words, int defaultLines)
