@@ -1,5 +1,6 @@
 package quorumbook.lessons;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,12 +15,20 @@ public final class Nearest {
      * goes on from there. */
     public static List<String> of(String written, Collection<String> known) {
         return known.stream()
-                .filter(word ->
-                        word.startsWith(written) || distance(written, word) <= Math.max(2, written.length() / 3))
+                .filter(word -> word.startsWith(written) || isNear(written, word))
                 .sorted(Comparator.comparingInt((String word) -> distance(written, word))
                         .thenComparing(Comparator.naturalOrder()))
                 .limit(MOST)
                 .toList();
+    }
+
+    /** Two changes turn any short word into another, so there they count only if they swap letters. */
+    private static boolean isNear(String written, String known) {
+        int distance = distance(written, known);
+        if (written.length() <= 3 && distance == 2) {
+            return Arrays.equals(written.chars().sorted().toArray(), known.chars().sorted().toArray());
+        }
+        return distance <= Math.max(2, written.length() / 3);
     }
 
     /** Levenshtein's distance, over the last part too, so that "tree" is near "zookeeper/tree". */

@@ -38,6 +38,9 @@ final class Typos {
         if (OF_JSHELL.containsKey(typed)) {
             return OF_JSHELL.get(typed);
         }
+        if (List.of("ls", "cd", "rm", "cat", "mkdir", "get", "create", "delete").contains(typed)) {
+            return Message.of("There is no command '{0}'. ZooKeeper's commands begin with zk, as in zk ls /", shown);
+        }
         List<String> possible =
                 Command.beginningWith(typed).stream().map(Command::word).toList();
         if (possible.size() > 1) {

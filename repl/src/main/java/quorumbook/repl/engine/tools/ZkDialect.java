@@ -1,5 +1,6 @@
 package quorumbook.repl.engine.tools;
 
+import java.util.Locale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,32 @@ final class ZkDialect {
             words.addAll(command, renamed);
         }
         return words;
+    }
+
+    /** What to do in place of a command that a shell or another data store has. Spelling would suggest the wrong one. */
+    static Optional<String> insteadOf(String command) {
+        return Optional.ofNullable(
+                switch (command.toLowerCase(Locale.ROOT)) {
+                    case "rm", "rmdir", "del", "remove", "unlink", "erase", "drop" ->
+                        Texts.of("Use zk delete, or zk deleteall for a znode with children.");
+                    case "mkdir", "md", "mk", "make", "touch", "add", "new", "insert" -> use("create");
+                    case "cat", "read", "show", "print", "less", "more", "head", "tail", "type" -> use("get");
+                    case "put", "write", "update", "edit", "echo", "vi", "vim", "nano" -> use("set");
+                    case "list", "dir", "ll", "children", "getchildren" -> use("ls");
+                    case "tree", "find" -> use("ls -R");
+                    case "exists", "info" -> use("stat");
+                    case "watch" -> use("get -w");
+                    case "chmod", "chown" -> use("setAcl");
+                    case "exit", "logout" -> Texts.of("Type /exit to leave.");
+                    case "cd", "pwd" -> Texts.of("There is no current znode. Write every path from the root /.");
+                    case "mv", "move", "rename", "cp", "copy" ->
+                        Texts.of("ZooKeeper cannot move or copy a znode. Use zk get, zk create and zk delete.");
+                    default -> null;
+                });
+    }
+
+    private static String use(String command) {
+        return Texts.of("Use zk {0}.", command);
     }
 
     /** A sentence if the command has more words after its value, and these are probably not meant as zkCli takes them. */

@@ -353,6 +353,10 @@ public final class ZkTool implements AutoCloseable {
         if (name.equals("multi")) {
             return failed("zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
         }
+        Optional<String> advice = ZkDialect.insteadOf(name);
+        if (advice.isPresent()) {
+            return failed(Texts.of("Command not found: {0}. {1}", name, advice.get()));
+        }
         List<String> nearest = Nearest.of(name, commands());
         String meant = nearest.isEmpty()
                 ? "\"zk help\" lists them."
