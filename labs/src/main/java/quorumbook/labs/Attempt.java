@@ -2,9 +2,12 @@ package quorumbook.labs;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.KRaft;
@@ -26,6 +29,7 @@ public final class Attempt implements AutoCloseable {
     private final Lab lab;
     private final Bench bench;
     private final Duration preparation;
+    private final Set<String> knownResults = new HashSet<>();
 
     private Attempt(Lab lab, Bench bench, Duration preparation) {
         this.lab = lab;
@@ -126,9 +130,21 @@ public final class Attempt implements AutoCloseable {
         if (!readable && lockedIn(question).isPresent()) {
             return false;
         }
-        Map<String, String> situation = situation(question);
+        Map<String, String> situation = new LinkedHashMap<>(situation(question));
+        boolean repeatsPrediction = history()
+                .prediction(question)
+                .filter(last -> last.answer().equals(sealed) && !Report.isLate(last))
+                .isPresent();
+        if (knownResults.contains(question) && !repeatsPrediction) {
+            Report.LATE.put(situation, true);
+        }
         bench.note(new Event.Predicted(bench.clock().instant(), question, sealed, situation));
         return readable;
+    }
+
+    /** From now on, an answer to the question is {@linkplain Report#isLate late}. */
+    public void resultIsKnown(String question) {
+        knownResults.add(question);
     }
 
     /** The last answer to the question, if it can be judged. */

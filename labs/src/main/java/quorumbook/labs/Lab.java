@@ -162,4 +162,14 @@ public interface Lab {
     default Map<String, String> situation(Bench bench, String question) throws Exception {
         return Map.of();
     }
+
+    /** Whether the learner has run the experiment that answers the question. The prompt gives a later answer no tick. */
+    default boolean isExperimentDone(Bench bench, String question) throws Exception {
+        return false;
+    }
+
+    /** Whether a corrected answer earns the tick, because the learner looks it up or repeats the experiment with new values. */
+    default boolean canBeAnsweredAgain(String question) {
+        return false;
+    }
 }

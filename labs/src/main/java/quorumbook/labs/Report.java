@@ -7,10 +7,14 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.text.Texts;
 
 /** What one trial came to: a verdict for each declared check, in their order, and the history they rest on. */
 public record Report(LabId lab, long seed, List<Judged> judged, History history) {
+    /** In a prediction's situation. No check reads it. */
+    static final Note<Boolean> LATE = Note.flag("answered after the experiment");
+
     public Report {
         judged = List.copyOf(judged);
     }
@@ -61,5 +65,28 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
                 .map(each -> each.verdict().outcome())
                 .max(Comparator.naturalOrder())
                 .orElse(Verdict.Outcome.UNKNOWN);
+    }
+
+    /** Whether the learner knew the result of the experiment when they gave this answer. */
+    public static boolean isLate(Event.Predicted answer) {
+        return LATE.in(answer).orElse(false);
+    }
+
+    /** Whether the check passes only because of a late answer. That changes how it is shown, and not what it counts. */
+    public boolean passesLate(Judged each) {
+        List<Event> inTime = history.events().stream()
+                .filter(event -> !(event instanceof Event.Predicted answer && isLate(answer)))
+                .toList();
+        if (!(each.verdict() instanceof Verdict.Pass)
+                || inTime.size() == history.events().size()) {
+            return false;
+        }
+        try {
+            return each.check().judge().apply(new History(history.given(), inTime).withoutOutput())
+                    instanceof Verdict.Fail;
+        } catch (RuntimeException e) {
+            // A judge may rely on an earlier check for the answer to be there. That check is the late one.
+            return false;
+        }
     }
 }

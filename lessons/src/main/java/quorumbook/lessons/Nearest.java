@@ -26,7 +26,8 @@ public final class Nearest {
     private static boolean isNear(String written, String known) {
         int distance = distance(written, known);
         if (written.length() <= 3 && distance == 2) {
-            return Arrays.equals(written.chars().sorted().toArray(), known.chars().sorted().toArray());
+            return Arrays.equals(
+                    written.chars().sorted().toArray(), known.chars().sorted().toArray());
         }
         return distance <= Math.max(2, written.length() / 3);
     }

@@ -9,6 +9,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.observe.Observation;
@@ -53,6 +54,11 @@ public final class AttemptSession {
             host.activate(this, lab, seed);
             started = true;
         }
+    }
+
+    /** A drill's learner searches the servers for clues, and a reset leaves old ones: log lines and transactional ids. */
+    boolean needsNewServers() {
+        return !listener.equals(SessionListener.NONE) && hasLab() && lab() instanceof Drill;
     }
 
     public boolean isStarted() {
@@ -166,6 +172,7 @@ public final class AttemptSession {
     public boolean predict(String question, String answer) throws Exception {
         Attempt attempt = attempt();
         screen().busy("looking at the servers");
+        listener.beforePrediction(attempt, question);
         if (!attempt.predict(question, answer)) {
             return false;
         }

@@ -96,8 +96,8 @@ public final class SessionHost implements AutoCloseable {
                 .isPresent();
         interpreters.disconnect();
         deactivate();
-        Optional<ClusterPreparation> preparation =
-                lab.map(each -> ClusterPreparation.begin(each, seed, source(session, lastFailed), preparing));
+        Optional<ClusterPreparation> preparation = lab.map(each -> ClusterPreparation.begin(
+                each, seed, source(session, lastFailed || session.needsNewServers()), preparing));
         preparation.ifPresent(each -> each.onFailure(message -> screen.happened(Page.of(Span.bad(message)))));
         active = Optional.of(new Active(session, preparation));
     }

@@ -1,5 +1,6 @@
 package quorumbook.repl.attempt;
 
+import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 
 /** Follows one {@link AttemptSession}, on the thread that runs its input. The grader needs none. */
@@ -19,6 +20,8 @@ public interface SessionListener {
     default void inputRecorded() {}
 
     default void javaEvaluated(String source) {}
+
+    default void beforePrediction(Attempt attempt, String question) throws InterruptedException {}
 
     default void predicted(String question, String answer) {}
 

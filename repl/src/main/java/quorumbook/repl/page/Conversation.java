@@ -11,6 +11,11 @@ public interface Conversation extends InputRunner {
     /** Text offered in the edit line, to be run as it is or changed (a lesson's next {@code run} block); mostly empty. */
     Optional<String> offered();
 
+    /** Whether an offer is only the beginning of a line, which the learner completes. */
+    static boolean needsMore(String offered) {
+        return offered.endsWith(" ");
+    }
+
     /** Whether Enter should continue on a new line because the Java typed so far is not complete. */
     boolean isUnfinished(String input);
 

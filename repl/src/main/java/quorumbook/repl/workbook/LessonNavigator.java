@@ -67,6 +67,16 @@ public final class LessonNavigator {
         }
         Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
         Page page = open(last.get(), was.seed(), was.step()).then(offerEarlierInputs());
+        if (current.earlierInputs().isPresent() && host.screen().isAttended()) {
+            return Page.writing()
+                    .line(Span.strong(Message.of(
+                            "Welcome back. You left an exercise unfinished: {0}",
+                            current.content().title())))
+                    .line(
+                            Span.plain(
+                                    "The servers are new. Press Enter, and /restore runs your lines on them again. To start without those lines, type /retry."))
+                    .done();
+        }
         boolean begun = current.session().hasLab()
                 && (was.step() > 0 || data.definitions().areWaiting(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
@@ -192,6 +202,7 @@ public final class LessonNavigator {
 
     private Page offerEarlierInputs() {
         current.setEarlierInputs(data.unfinished().of(current.id()));
+        current.earlierInputs().ifPresent(any -> current.offerRestore());
         return current.earlierInputs().isEmpty()
                 ? Page.empty()
                 : note("You left this exercise unfinished. /restore runs your lines again.");

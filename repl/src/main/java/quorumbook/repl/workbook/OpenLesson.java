@@ -3,6 +3,7 @@ package quorumbook.repl.workbook;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
@@ -25,7 +26,10 @@ public final class OpenLesson {
     private final Reading reading;
     private Optional<String> earlierInputs = Optional.empty();
     private int savedInputs;
-    private int inputsAtPass = -1;
+    private boolean offersRestore;
+
+    /** From a check that passes until one that fails, whatever is typed in between. */
+    private boolean isSolved;
 
     /** @param beforeStart see {@link SessionListener#beforeStart} */
     OpenLesson(
@@ -72,11 +76,35 @@ public final class OpenLesson {
         earlierInputs = inputs;
     }
 
+    void offerRestore() {
+        offersRestore = true;
+    }
+
+    /** What Enter runs or begins on an empty line. */
+    public Optional<String> offered() {
+        if (offersRestore && session.typed().all().isEmpty()) {
+            return Optional.of("/restore");
+        }
+        return reading.offered(question -> !session.hasExercise()
+                || session.attemptNow()
+                        .flatMap(attempt -> attempt.lockedIn(question))
+                        .isPresent());
+    }
+
+    /** Takes note that {@code /restore} has run, and moves the offer past the last example among those inputs. */
+    public void restored(List<String> inputs) {
+        offersRestore = false;
+        inputs.stream()
+                .filter(input -> !input.startsWith("/predict"))
+                .reduce((earlier, later) -> later)
+                .ifPresent(reading::entered);
+    }
+
     /** Whether ending the session would lose work that no stored solution has. */
     boolean hasUnfinishedWork() {
         int inputs = session.typed().all().size();
         return session.hasExercise()
-                && inputs != inputsAtPass
+                && !isSolved
                 && (inputs > 0 || !readableFiles().isEmpty());
     }
 
@@ -163,6 +191,11 @@ public final class OpenLesson {
         }
 
         @Override
+        public void beforePrediction(Attempt attempt, String question) throws InterruptedException {
+            KnownResults.beforeAnswer(attempt, question);
+        }
+
+        @Override
         public void predicted(String question, String answer) {
             data.classroom().progress().predicted(id(), session.lab(), session.given(), question, answer);
         }
@@ -171,9 +204,14 @@ public final class OpenLesson {
         public void checked(Report report) {
             data.progress().checked(id(), report);
             data.classroom().progress().checked(id(), report);
+            session.attemptNow().ifPresent(attempt -> KnownResults.afterCheck(attempt, report));
             if (report.outcome() == Verdict.Outcome.PASS) {
-                inputsAtPass = session.typed().all().size();
+                isSolved = true;
+                offersRestore = false;
                 data.unfinished().archive(id());
+            } else if (isSolved && report.outcome() == Verdict.Outcome.FAIL) {
+                isSolved = false;
+                savedInputs = 0;
             }
         }
 
@@ -186,6 +224,12 @@ public final class OpenLesson {
                 }
                 savedInputs = typed.size();
                 data.unfinished().save(id(), InputReader.write(Waits.between(typed)));
+                if (isSolved) {
+                    data.unfinished().archive(id());
+                }
+                session.attemptNow()
+                        .ifPresent(attempt -> KnownResults.afterInput(
+                                attempt, reading, typed.get(typed.size() - 1).text()));
             }
         }
     }

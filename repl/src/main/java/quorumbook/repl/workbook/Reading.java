@@ -1,9 +1,13 @@
 package quorumbook.repl.workbook;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
@@ -43,7 +47,7 @@ public final class Reading {
         return Translator.current().lesson(english).filledWith(given);
     }
 
-    int step() {
+    public int step() {
         return step;
     }
 
@@ -59,13 +63,48 @@ public final class Reading {
         return true;
     }
 
-    /** The step's next example; {@code /next} after the last, unless the lesson waits for its check. */
-    public Optional<String> offered() {
+    /**
+     * The step's next example or unanswered question; {@code /next} after the last, unless the lesson waits for its check. All
+     * unanswered questions of the lesson come before {@code /check}.
+     */
+    Optional<String> offered(Predicate<String> isAnswered) {
+        List<String> unanswered = english.blocks().stream()
+                .flatMap(block -> block instanceof Block.Predict question ? Stream.of(question.id()) : Stream.empty())
+                .filter(isAnswered.negate())
+                .map(Step::answerTo)
+                .toList();
         List<String> offers = offers();
-        if (offer < offers.size()) {
-            return Optional.of(offers.get(offer));
+        Optional<String> next = IntStream.range(0, offers.size())
+                .filter(at -> offers.get(at).endsWith(" ") ? unanswered.contains(offers.get(at)) : at >= offer)
+                .mapToObj(offers::get)
+                .findFirst();
+        if (!offers.contains("/check")) {
+            return next.or(() -> Optional.of("/next"));
         }
-        return offers.contains("/check") ? Optional.empty() : Optional.of("/next");
+        return next.filter(each -> !each.equals("/check"))
+                .or(() -> unanswered.stream().findFirst())
+                .or(() -> next);
+    }
+
+    /** By question: the last of the examples that follow it without prose between. */
+    Map<String, String> experiments() {
+        Map<String, String> experiments = new HashMap<>();
+        Optional<String> question = Optional.empty();
+        for (Block block : english.filledWith(given).blocks()) {
+            if (block instanceof Block.Predict predict) {
+                question = Optional.of(predict.id());
+            } else if (block instanceof Block.Run run) {
+                question.ifPresent(id -> experiments.put(id, run.source().strip()));
+            } else {
+                question = Optional.empty();
+            }
+        }
+        return experiments;
+    }
+
+    /** Whether the current step has the exercise's task. */
+    public boolean isAtTask() {
+        return offers().contains("/check");
     }
 
     private List<String> offers() {
@@ -76,7 +115,9 @@ public final class Reading {
     public void entered(String text) {
         List<String> remaining = offers().stream().skip(offer).toList();
         boolean isWork = Language.of(text) != Language.COMMAND
-                || Command.in(text).filter(Command::isSaved).isPresent();
+                || Command.in(text)
+                        .filter(each -> each.isSaved() && each != Command.PREDICT)
+                        .isPresent();
         if (remaining.contains(text)) {
             offer += remaining.indexOf(text) + 1;
             inputsSinceOffer = 0;

@@ -2,11 +2,15 @@ package quorumbook.repl.workbook;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 
 /** As much of a lesson as is read at once: prose, and what is to be done after it. */
 public record Step(List<Block> blocks) {
+    /** A question such as "Question 2, for step 4" is answered during the task, and not where it stands. */
+    private static final Pattern FOR_A_STEP = Pattern.compile("(?i)\\bstep \\d");
+
     public Step {
         blocks = List.copyOf(blocks);
     }
@@ -38,10 +42,18 @@ public record Step(List<Block> blocks) {
         for (Block block : blocks) {
             if (block instanceof Block.Run run) {
                 offers.add(run.source().strip());
+            } else if (block instanceof Block.Predict question
+                    && !FOR_A_STEP.matcher(question.question()).find()) {
+                offers.add(answerTo(question.id()));
             } else if (block instanceof Block.CheckHints && !offers.contains("/check")) {
                 offers.add("/check");
             }
         }
         return offers;
+    }
+
+    /** It ends with a space, so the prompt waits for the rest of the line. */
+    static String answerTo(String question) {
+        return "/predict " + question + " ";
     }
 }

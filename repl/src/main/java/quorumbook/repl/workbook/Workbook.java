@@ -11,6 +11,7 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Clusters;
 import quorumbook.repl.runtime.Program;
@@ -19,6 +20,7 @@ import quorumbook.repl.runtime.Program;
 public final class Workbook implements AutoCloseable {
     private final Program program;
     private final Book book;
+    private final MutedScreen screen;
     private final SessionHost host;
     private final LearnerData data;
     private final LessonNavigator navigator;
@@ -42,7 +44,8 @@ public final class Workbook implements AutoCloseable {
             Supplier<Clusters> clusters) {
         this.program = program;
         this.book = book;
-        this.host = new SessionHost(clusters, Interpreters.of(program, screen), screen, book.answerWords());
+        this.screen = new MutedScreen(screen);
+        this.host = new SessionHost(clusters, Interpreters.of(program, this.screen), this.screen, book.answerWords());
         this.data = LearnerData.open(book, journal, host);
         this.navigator = new LessonNavigator(book, host, data, seeds);
     }
@@ -56,8 +59,8 @@ public final class Workbook implements AutoCloseable {
         return book;
     }
 
-    public Screen screen() {
-        return host.screen();
+    public MutedScreen screen() {
+        return screen;
     }
 
     /** The host of the lessons' sessions. The playground has its own. */

@@ -3,6 +3,8 @@ package quorumbook.repl.workbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,16 +34,16 @@ class ReadingTest {
     @Test
     void examplesAreNotOfferedOnceTheLearnerWorksOnSomethingElse() {
         List.of("/help", "/cluster", "zk create /x").forEach(reading::entered);
-        assertThat(reading.offered()).contains("zk ls /a");
+        assertThat(reading.offered(question -> false)).contains("zk ls /a");
 
         List.of("zk create /y", "zk create /z").forEach(reading::entered);
-        assertThat(reading.offered()).contains("/check");
+        assertThat(reading.offered(question -> false)).contains("/check");
     }
 
     @Test
     void runningALaterExampleSkipsTheEarlierOne() {
         reading.entered("zk ls /b");
-        assertThat(reading.offered()).contains("/check");
+        assertThat(reading.offered(question -> false)).contains("/check");
     }
 
     @Test
@@ -61,5 +63,60 @@ class ReadingTest {
                 .isNotEmpty()
                 .allSatisfy(id -> assertThat(new Reading(book.lesson(id), Map.of(), 0).task())
                         .startsWith("## Your turn"));
+    }
+
+    @Test
+    void enterAloneReachesNeitherTheCheckNorTheExperimentOfAnUnansweredQuestion() {
+        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        for (LessonId id : book.syllabus().lessons()) {
+            book.lab(id).ifPresent(lab -> {
+                Reading lesson = new Reading(book.lesson(id), lab.given(1).values(), 0);
+                assertThat(answeredOnTheWayToTheCheck(lesson))
+                        .as(id.toString())
+                        .containsExactlyInAnyOrderElementsOf(lab.questions().keySet());
+            });
+        }
+    }
+
+    private static List<String> answeredOnTheWayToTheCheck(Reading lesson) {
+        List<String> answered = new ArrayList<>();
+        String offer = lesson.offered(answered::contains).orElseThrow();
+        while (!offer.equals("/check")) {
+            if (offer.startsWith("/predict ")) {
+                answered.add(offer.substring("/predict ".length()).strip());
+                lesson.entered(offer + "1");
+            } else if (offer.equals("/next")) {
+                assertThat(lesson.turn(1)).isTrue();
+            } else {
+                Map<String, String> open = new HashMap<>(lesson.experiments());
+                open.keySet().removeAll(answered);
+                assertThat(open).doesNotContainValue(offer);
+                lesson.entered(offer);
+            }
+            offer = lesson.offered(answered::contains).orElseThrow();
+        }
+        return answered;
+    }
+
+    @Test
+    void aQuestionForAStepOfTheTaskIsNotAskedBeforeTheTask() {
+        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        Reading lesson = new Reading(book.lesson(LessonId.of("zookeeper/node-kinds")), Map.of(), 0);
+        while (!lesson.text().contains("/predict after-plain …")) {
+            assertThat(lesson.turn(1)).isTrue();
+        }
+        lesson.entered("zk stat ${parent}");
+
+        assertThat(lesson.offered(question -> false)).contains("/predict after-delete ");
+        assertThat(lesson.offered("after-delete"::equals)).contains("/next");
+    }
+
+    @Test
+    void onlyTheExamplesRightAfterAQuestionAreItsExperiment() {
+        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+
+        assertThat(book.syllabus().lessons().stream()
+                        .flatMap(id -> new Reading(book.lesson(id), Map.of(), 0).experiments().keySet().stream()))
+                .containsExactlyInAnyOrder("two-sets", "child-created", "child-deleted", "too-large");
     }
 }

@@ -60,6 +60,11 @@ public final class KRaftQuorum extends Exercise {
     }
 
     @Override
+    public boolean canBeAnsweredAgain(String question) {
+        return question.equals(VOTERS.id());
+    }
+
+    @Override
     public List<Check> checks() {
         return List.of(
                 VOTERS_WERE_FOUND,

@@ -140,6 +140,11 @@ public final class NMinusOne extends Exercise {
     }
 
     @Override
+    public boolean canBeAnsweredAgain(String question) {
+        return IN_SYNC.stream().anyMatch(each -> each.id().equals(question));
+    }
+
+    @Override
     public List<Check> checks() {
         return Stream.concat(
                         PRECONDITIONS.stream(),

@@ -5,10 +5,12 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.ServerSettings;
+import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
@@ -49,6 +51,12 @@ public final class Retention extends Exercise {
         return TopicProbe.setting(admin, topic, "cleanup.policy").contains("delete")
                 ? Long.parseLong(TopicProbe.setting(admin, topic, "retention.ms"))
                 : -1;
+    }
+
+    @Override
+    public boolean isExperimentDone(Bench bench, String question) throws Exception {
+        return Trouble.isSilenceOf(bench.cluster())
+                && retentionMillis(bench.admin(), bench.given().value("clicks")) == Clicks.THREE_DAYS;
     }
 
     @Override

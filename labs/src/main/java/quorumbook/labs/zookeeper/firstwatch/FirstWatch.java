@@ -4,6 +4,8 @@ import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.KeeperException;
+import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Note;
@@ -14,6 +16,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.TreeChecks;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.workload.TreeWalk;
 
 /** Data watches and child watches: which change notifies which, and that a watch fires once. */
 public final class FirstWatch extends Exercise {
@@ -54,6 +57,16 @@ public final class FirstWatch extends Exercise {
         long lastChange = script.inspectShop();
         trial.continueIf(trial.holds(IN_PLACE));
         script.changeShop(lastChange);
+    }
+
+    /** The lesson sets the value once before its first question. Creating and deleting a child each count as a change. */
+    @Override
+    public boolean isExperimentDone(Bench bench, String question) throws KeeperException, InterruptedException {
+        return TreeWalk.read(bench.zooKeeper(), bench.given().value("play"))
+                .filter(play -> question.equals(TWO_SETS.id())
+                        ? play.dataVersion() >= 3
+                        : play.childrenVersion() >= (question.equals(CHILD_CREATED.id()) ? 1 : 2))
+                .isPresent();
     }
 
     @Override

@@ -132,6 +132,11 @@ public final class NodeKinds extends Exercise {
     }
 
     @Override
+    public boolean canBeAnsweredAgain(String question) {
+        return true;
+    }
+
+    @Override
     public List<Check> checks() {
         String kept = "parent-was-kept";
         String four = "four-kinds-at-once";

@@ -73,6 +73,11 @@ public final class OnDisk extends Exercise {
     }
 
     @Override
+    public boolean canBeAnsweredAgain(String question) {
+        return true;
+    }
+
+    @Override
     public List<Check> checks() {
         String undone = "accident-was-undone";
         return List.of(

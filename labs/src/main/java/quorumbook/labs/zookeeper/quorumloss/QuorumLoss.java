@@ -3,11 +3,16 @@ package quorumbook.labs.zookeeper.quorumloss;
 import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import quorumbook.labs.Bench;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Ensemble;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Actions;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Claim;
@@ -101,5 +106,21 @@ public final class QuorumLoss extends Exercise {
                 : healed.expected("the log has one entry for {0}, which {1}", id, which)
                         .at(Event.TreeSeen.class)
                         .actual("it has {0}", copies);
+    }
+
+    @Override
+    public boolean isExperimentDone(Bench bench, String question) {
+        Set<NodeId> down = new HashSet<>();
+        for (Event.Done action : Evidence.of(bench.history()).actions().all()) {
+            if (Actions.verb(action).takesDown()) {
+                down.add(Actions.node(action));
+            } else {
+                down.remove(Actions.node(action));
+            }
+            if (down.size() == 2) {
+                return true;
+            }
+        }
+        return false;
     }
 }

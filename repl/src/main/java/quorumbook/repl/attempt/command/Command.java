@@ -28,7 +28,7 @@ public enum Command {
     SKIP("/skip", "skip the rest of this lesson", Group.SOLVING, Scope.LESSON),
     RESET("/reset", "restart the exercise on a clean cluster", Group.SOLVING, Scope.PROMPT),
     RETRY("/retry", "restart the exercise with new names and values", Group.SOLVING, Scope.PROMPT),
-    RESTORE("/restore", "run the lines of your unfinished attempt again", Group.SOLVING, Scope.LESSON),
+    RESTORE("/restore [--verbose]", "run the lines of your unfinished attempt again", Group.SOLVING, Scope.LESSON),
     PLAY("/play [zookeeper|kafka|both]", "open a cluster without an exercise", Group.SERVERS, Scope.PROMPT),
     CLUSTER("/cluster [--watch]", "show roles, sessions, watches and replicas", Group.SERVERS, Scope.EVERYWHERE),
     TIMELINE(

@@ -186,6 +186,7 @@ public final class InputDispatcher implements InputRunner {
         Optional<String> next = scripts.next();
         while (next.isPresent()) {
             turn = submitAll(next.get());
+            scripts.ended(turn);
             // The script's last input has cleared it, but the wait for the next script must be interruptible.
             busy = Optional.of(Thread.currentThread());
             next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();

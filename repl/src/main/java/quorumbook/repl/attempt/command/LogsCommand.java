@@ -1,11 +1,11 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.cluster.Condition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;

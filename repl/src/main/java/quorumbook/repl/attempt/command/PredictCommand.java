@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
@@ -23,7 +24,9 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     @Override
     public Reply run(AttemptSession session, Words words) throws Exception {
         if (words.rest().isEmpty()) {
-            return Reply.failed(questions(session));
+            String asked = question(session.lab(), words.first());
+            return Reply.failed(
+                    session.lab().questions().containsKey(asked) ? ask(session, asked) : questions(session));
         }
         String question = question(session.lab(), words.first());
         String answer = session.answerInEnglish(question, words.rest());
@@ -31,8 +34,29 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
             return Reply.failed(unreadable(session, question, answer));
         }
 
-        return Reply.done(Page.of(
-                Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain(".")));
+        Page lockedIn = Page.of(
+                Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain("."));
+        return Reply.done(
+                session.attempt()
+                                .history()
+                                .prediction(question)
+                                .filter(Report::isLate)
+                                .isEmpty()
+                        ? lockedIn
+                        : lockedIn.then(
+                                Page.of(
+                                        Span.warning(
+                                                "The experiment has already run, so this is not a prediction. A right answer still solves the exercise, but gets no tick."))));
+    }
+
+    private static Page ask(AttemptSession session, String question) {
+        // Each Enter at a question comes here, and none of them belongs in a submission.
+        session.typed().dropLast();
+        Page.Writing page = Page.writing()
+                .line(Span.plain(
+                        Objects.requireNonNull(session.lab().questions().get(question))));
+        return withExample(page, session, question)
+                .then(Page.of(Span.faint("To go on without an answer, type /next.")));
     }
 
     /** Rewrites each prediction in the typed text with English words, so that a saved attempt also runs where the language is not installed. */
@@ -59,6 +83,10 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                         Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in. ", answer)),
                         Span.plain(
                                 Objects.requireNonNull(session.lab().questions().get(question))));
+        return withExample(page, session, question);
+    }
+
+    private static Page withExample(Page.Writing page, AttemptSession session, String question) {
         session.lab()
                 .exampleAnswer(session.given(), question)
                 .ifPresent(example -> page.line(

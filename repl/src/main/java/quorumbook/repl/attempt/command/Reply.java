@@ -17,6 +17,9 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     public interface Scripts {
         /** Waits for the next; empty if there is no other. */
         Optional<String> next() throws Exception;
+
+        /** Tells how the latest script ended. */
+        default void ended(Turn turn) {}
     }
 
     public static Reply done(Page page) {

@@ -74,7 +74,7 @@ public final class Verdicts {
         ExampleText example =
                 first.map(judged -> example(report, judged, exampleRows)).orElse(new ExampleText(List.of()));
         List<Judged> passed = report.judged().stream()
-                .filter(each -> each.verdict() instanceof Verdict.Pass)
+                .filter(each -> each.verdict() instanceof Verdict.Pass && !report.passesLate(each))
                 .toList();
         List<Judged> listed = new ArrayList<>(report.judged());
         if (!example.lines().isEmpty() && passed.size() > 1) {
@@ -84,16 +84,13 @@ public final class Verdicts {
         for (Judged judged : listed) {
             if (first.equals(Optional.of(judged))) {
                 FailureDetails details = details(report, judged, FailureDetails.Size.SCREEN);
-                claim(page, judged);
+                claim(page, report, judged);
                 reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
                 show(page, example);
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
             } else {
-                page.indented(
-                        2,
-                        mark(judged.verdict()),
-                        Span.plain(Message.of(" {0}", judged.check().claim())));
+                page.indented(2, mark(report, judged), Span.plain(Message.of(" {0}", claim(report, judged))));
                 shortened |= !(judged.verdict() instanceof Verdict.Pass);
             }
         }
@@ -131,7 +128,7 @@ public final class Verdicts {
         Set<FailureDetails> shown = new HashSet<>();
         for (int index = 0; index < all.size(); index++) {
             Judged judged = all.get(index);
-            claim(page, judged);
+            claim(page, report, judged);
             // Checks with the same reason give it once, below the last of them.
             if (index + 1 == all.size()
                     || !judged.verdict().equals(all.get(index + 1).verdict())) {
@@ -201,12 +198,11 @@ public final class Verdicts {
                 : Page.empty();
     }
 
-    private static void claim(Page.Writing page, Judged judged) {
-        Verdict verdict = judged.verdict();
+    private static void claim(Page.Writing page, Report report, Judged judged) {
         page.indented(
                 2,
-                mark(verdict),
-                Span.plain(Message.of(" {0}  ", judged.check().claim())),
+                mark(report, judged),
+                Span.plain(Message.of(" {0}  ", claim(report, judged))),
                 Span.faint(judged.check().id()));
     }
 
@@ -235,10 +231,18 @@ public final class Verdicts {
         page.indented(INDENT, Span.faint(padded(name)), words);
     }
 
-    private static Span mark(Verdict verdict) {
-        switch (verdict.outcome()) {
+    private static String claim(Report report, Judged judged) {
+        return report.passesLate(judged)
+                ? Message.of(
+                        "right, but answered after the experiment: {0}",
+                        judged.check().claim())
+                : judged.check().claim();
+    }
+
+    private static Span mark(Report report, Judged judged) {
+        switch (judged.verdict().outcome()) {
             case PASS:
-                return Span.good("✓");
+                return report.passesLate(judged) ? Span.warning("~") : Span.good("✓");
             case FAIL:
                 return Span.bad("✗");
             case UNKNOWN:

@@ -15,6 +15,7 @@ import org.jline.reader.LineReader;
 import org.jline.reader.Reference;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
+import org.jline.utils.AttributedStyle;
 import org.jline.utils.NonBlockingReader;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
@@ -144,8 +145,15 @@ final class EditLine extends ScreenLine {
 
     @Override
     protected boolean acceptLine() {
-        takeOffer();
-        return super.acceptLine();
+        if (takeOffer() && Conversation.needsMore(offered)) {
+            return true;
+        }
+        boolean accepted = super.acceptLine();
+        if (state != State.DONE && look.motion() != Look.Motion.APPENDS) {
+            String note = Translator.current().text(Texts.of("This input is not complete yet. Ctrl-C discards it."));
+            post = () -> new AttributedString(note, AttributedStyle.DEFAULT.faint());
+        }
+        return accepted;
     }
 
     @Override
@@ -254,7 +262,9 @@ final class EditLine extends ScreenLine {
                 return new AttributedString(buffer);
             }
             if (buffer.isEmpty()) {
-                return offered.isEmpty() ? AttributedString.EMPTY : faint(offered + look.words(" ⏎"));
+                return offered.isEmpty()
+                        ? AttributedString.EMPTY
+                        : faint(offered + look.words(Conversation.needsMore(offered) ? "…" : " ⏎"));
             }
             Lexer lexer = Language.of(buffer) == Language.JAVA ? Lexer.JAVA : Lexer.COMMAND;
             AttributedString coloured = AttributedString.fromAnsi(new Row(lexer.runs(buffer)).painted(look.colours()));

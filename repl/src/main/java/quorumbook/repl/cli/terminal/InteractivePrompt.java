@@ -116,7 +116,9 @@ public final class InteractivePrompt {
             }
         }
         boolean unseen = look.colours() == Look.Colours.OFF || look.motion() == Look.Motion.APPENDS;
-        if (unseen && !offered.isEmpty()) {
+        if (unseen && Conversation.needsMore(offered)) {
+            screen.show(Page.of(Span.faint("Type your answer: "), Span.code(offered + "…")));
+        } else if (unseen && !offered.isEmpty()) {
             screen.show(Page.writing()
                     .indented(12, Span.faint("Enter runs: "), Span.code(offered.replace("\n", "\n            ")))
                     .done());

@@ -1,7 +1,7 @@
 package quorumbook.repl.cli.terminal;
 
-import java.util.ArrayList;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import quorumbook.repl.page.look.Columns;
 

@@ -16,7 +16,8 @@ final class CodeWrapping {
         boolean inTextBlock = false;
         for (String line : code.lines().toList()) {
             // These commands have no continuation lines.
-            boolean isWhole = (inTextBlock && !line.stripLeading().startsWith(QUOTES)) || line.matches("(?:zk |/\\w|[{>]).*");
+            boolean isWhole =
+                    (inTextBlock && !line.stripLeading().startsWith(QUOTES)) || line.matches("(?:zk |/\\w|[{>]).*");
             lines.addAll(isWhole ? List.of(line) : wrapped(line, width));
             inTextBlock ^= line.split(QUOTES, -1).length % 2 == 0;
         }
@@ -71,8 +72,6 @@ final class CodeWrapping {
     /** Outside a block, the first part must not be a complete statement, or Enter would run it. */
     private static boolean continuesJava(String line, int at) {
         char before = line.charAt(at - 1);
-        return line.charAt(at) == ' '
-                ? ",=+>|&?:{".indexOf(before) >= 0
-                : before == '(' && line.charAt(at) != ')';
+        return line.charAt(at) == ' ' ? ",=+>|&?:{".indexOf(before) >= 0 : before == '(' && line.charAt(at) != ')';
     }
 }

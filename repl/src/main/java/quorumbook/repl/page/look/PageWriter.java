@@ -1,6 +1,5 @@
 package quorumbook.repl.page.look;
 
-import quorumbook.repl.page.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,6 +7,7 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
 
 /** Sets pages: rows for a width, where prose is wrapped and what a program printed is left alone. */
 public final class PageWriter {

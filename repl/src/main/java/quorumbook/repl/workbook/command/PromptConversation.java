@@ -3,11 +3,14 @@ package quorumbook.repl.workbook.command;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.HelpCommand;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.attempt.command.PredictCommand;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
@@ -43,12 +46,52 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     public Optional<String> offered() {
         return workbook.playground().isPresent()
                 ? Optional.empty()
-                : workbook.lesson().reading().offered();
+                : workbook.lesson().offered();
     }
 
     @Override
     public boolean isUnfinished(String text) {
-        return dispatcher.isUnfinished(text);
+        return dispatcher.isUnfinished(commandAfterUnfinished(text).orElse(text))
+                && advice(text).isEmpty()
+                && answer(text).isEmpty();
+    }
+
+    private Optional<String> commandAfterUnfinished(String text) {
+        return StrayInput.commandAtEnd(text)
+                .filter(command -> workbook.screen().isAttended())
+                .filter(command -> dispatcher.isUnfinished(text.substring(0, text.lastIndexOf('\n'))));
+    }
+
+    /** Only a person's line is read in this way. A script or a file keeps its meaning as Java. */
+    private Optional<String> advice(String text) {
+        return workbook.screen().isAttended() ? StrayInput.advice(text, this::isDeclared) : Optional.empty();
+    }
+
+    private boolean isDeclared(String name) {
+        Pattern word = Pattern.compile("(?<![\\w.\"])" + Pattern.quote(name) + "\\s*[=;,{<]");
+        Interpreters java = workbook.session().interpreters();
+        return java.variables().stream().anyMatch(variable -> variable.name().equals(name))
+                || java.definitions().stream()
+                        .anyMatch(source -> word.matcher(
+                                        source.lines().findFirst().orElse(""))
+                                .find());
+    }
+
+    /** The {@code /predict} line for a bare answer to the question that is offered. */
+    private Optional<String> answer(String text) {
+        AttemptSession session = workbook.session();
+        String answer = text.strip();
+        return offered()
+                .filter(offer ->
+                        Conversation.needsMore(offer) && workbook.screen().isAttended())
+                .filter(offer -> answer.matches("[\\p{L}\\d][\\p{L}\\d .-]*") && Language.of(answer) == Language.JAVA)
+                .filter(offer -> {
+                    String question = new Words(offer).rest();
+                    return session.lab()
+                            .isReadable(session.given(), question, session.answerInEnglish(question, answer));
+                })
+                .filter(offer -> !isDeclared(answer))
+                .map(offer -> offer + answer);
     }
 
     @Override
@@ -62,7 +105,19 @@ public final class PromptConversation implements Conversation, AutoCloseable {
             workbook.screen().show(Page.of(Span.bad(UNDECODABLE)));
             return Turn.FAILED;
         }
-        return runAndAdvanceOffer(text, dispatcher::submitAll);
+        Optional<String> answer = answer(text);
+        Optional<String> advice = answer.isPresent() ? Optional.empty() : advice(text);
+        if (advice.isPresent()) {
+            workbook.screen().show(Page.of(Span.bad(advice.get())));
+            return Turn.FAILED;
+        }
+        Optional<String> command = commandAfterUnfinished(text);
+        if (command.isPresent()) {
+            workbook.screen()
+                    .show(Page.of(
+                            Span.warning("The lines before this command were not complete, so they were not run.")));
+        }
+        return runAndAdvanceOffer(answer.or(() -> command).orElse(text), dispatcher::submitAll);
     }
 
     @Override

@@ -1,18 +1,29 @@
 package quorumbook.repl.workbook.command;
 
-import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.Reading;
 import quorumbook.repl.workbook.Workbook;
 
-/** Runs the inputs of the attempt that was left unfinished. */
+/** Runs the inputs of the attempt that was left unfinished. A person sees a summary; a script and {@code --verbose} get all output. */
 final class RestoreCommand implements CommandHandler<Workbook> {
+    private static final String VERBOSE = "--verbose";
+
+    @Override
+    public List<String> choices(Workbook workbook, Words before) {
+        return before.isEmpty() ? List.of(VERBOSE) : List.of();
+    }
+
     @Override
     public Reply run(Workbook workbook, Words words) throws InterruptedException {
         Optional<String> earlier = workbook.lesson().earlierInputs();
@@ -21,15 +32,71 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         }
         AttemptSession session = workbook.session();
         session.awaitReady();
-        Iterator<String> inputs = new InputReader(session.interpreters()::isUnfinished)
-                .split(earlier.get())
-                .iterator();
-        // One script for each input: a consumer that was stopped with Ctrl-C needs it again, and the rest must follow.
-        return Reply.runAll(() -> {
-            Optional<String> next = inputs.hasNext() ? Optional.of(inputs.next()) : Optional.empty();
+        List<String> inputs = new InputReader(session.interpreters()::isUnfinished).split(earlier.get());
+        workbook.lesson().restored(inputs);
+        return Reply.runAll(
+                session.screen().isAttended() && !words.first().equals(VERBOSE)
+                        ? new Quiet(workbook, inputs)
+                        : verbose(session, inputs));
+    }
+
+    /** One script for each input: a consumer that was stopped with Ctrl-C needs it again, and the rest must follow. */
+    private static Reply.Scripts verbose(AttemptSession session, List<String> inputs) {
+        var remaining = inputs.iterator();
+        return () -> {
+            Optional<String> next = remaining.hasNext() ? Optional.of(remaining.next()) : Optional.empty();
             next.ifPresent(input -> session.screen()
                     .show(Page.writing().verbatim(Tone.CODE, "> " + input).done()));
             return next;
-        });
+        };
+    }
+
+    private static final class Quiet implements Reply.Scripts {
+        private final Workbook workbook;
+        private final List<String> inputs;
+        private int done;
+        private int failed;
+
+        Quiet(Workbook workbook, List<String> inputs) {
+            this.workbook = workbook;
+            this.inputs = inputs;
+        }
+
+        @Override
+        public Optional<String> next() {
+            if (done == inputs.size()) {
+                workbook.screen().idle();
+                workbook.screen().show(summary());
+                return Optional.empty();
+            }
+            workbook.screen()
+                    .mute(Message.of("restoring line {0} of {1}; Ctrl-C stops this line", done + 1, inputs.size()));
+            return Optional.of(inputs.get(done));
+        }
+
+        @Override
+        public void ended(Turn turn) {
+            workbook.screen().unmute();
+            done++;
+            failed += turn == Turn.FAILED ? 1 : 0;
+        }
+
+        private Page summary() {
+            Page.Writing page = Page.writing()
+                    .line(Span.good(Message.of("Your lines have run again ({0}). /history lists them.", done)));
+            if (failed > 0) {
+                page.line(Span.faint(Message.of(
+                        "{0} of them failed, perhaps as before. /reset and /restore --verbose show why.", failed)));
+            }
+            Reading reading = workbook.lesson().reading();
+            String name = workbook.book().syllabus().shortName(workbook.lesson().id());
+            return page.line(Span.plain(
+                            reading.isAtTask()
+                                    ? Message.of("/task shows the exercise.")
+                                    : Message.of(
+                                            "/goto {0} {1} shows the part where you stopped.",
+                                            name, reading.step() + 1)))
+                    .done();
+        }
     }
 }

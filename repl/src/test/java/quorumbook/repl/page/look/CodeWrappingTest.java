@@ -10,7 +10,8 @@ import quorumbook.repl.course.Book;
 class CodeWrappingTest {
     @Test
     void eachKindOfLineContinuesInItsOwnWay() {
-        assertThat(CodeWrapping.of("// one two three four five six", 22)).isEqualTo("// one two three four\n// five six");
+        assertThat(CodeWrapping.of("// one two three four five six", 22))
+                .isEqualTo("// one two three four\n// five six");
         assertThat(CodeWrapping.of("kafka-topics --topic 'a b c' --list", 26))
                 .isEqualTo("kafka-topics --topic \\\n    'a b c' --list");
         assertThat(CodeWrapping.of("zk.create(path, \"a, b, c\", acl)", 22))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.Cluster;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.InputDispatcher;
@@ -24,6 +25,7 @@ class DrillIT extends AtThePrompt {
                 .contains("zk3 does not")
                 .doesNotContain("wrong-id", "server.30", "configured", "What happened");
         assertThat(outputOf("/logs zk3 | grep Exception")).contains("My id 3 not in the peer list");
+        assertThat(outputOf("/logs zk3").lines().findFirst().orElseThrow()).contains("ERROR");
         assertThat(outputOf("ls zk3").lines()).containsExactly("myid", "version-2/");
         assertThat(outputOf("ls -lR zk3")).contains(" 2  myid", "version-2/log.100000001");
         assertThat(outputOf("ls zk3/../zk1")).startsWith("Usage: ls");
@@ -36,8 +38,10 @@ class DrillIT extends AtThePrompt {
 
         String saved = workbook.lesson().submission();
         assertThat(saved).contains("server.3={zk3}:participant;{zk3.client}").doesNotContain("/config zk1");
+        Cluster first = workbook.session().attempt().cluster();
         workbook.navigator()
                 .open(DRILL, Submission.draw(workbook.session().lab(), saved).orElseThrow(), 0);
+        assertThat(workbook.session().attempt().cluster()).isNotSameAs(first);
         InputDispatcher.forSubmission(workbook.session()).submitAll(saved);
         assertThat(workbook.session().check().outcome()).isEqualTo(Verdict.Outcome.PASS);
     }

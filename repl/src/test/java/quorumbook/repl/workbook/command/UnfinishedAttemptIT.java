@@ -60,7 +60,7 @@ class UnfinishedAttemptIT extends AtThePrompt {
 
         assertThat(outputOf("/goto node-kinds\n/cluster\n/goto tree"))
                 .contains("Working here ends", "/restore runs your lines");
-        assertThat(outputOf("zk ls /\n/restore")).contains("Created " + root + "/half");
+        assertThat(outputOf("zk ls /\n/restore --verbose")).contains("Created " + root + "/half");
 
         assertThat(restart()).contains("/restore runs your lines");
         assertThat(outputOf("/restore")).contains("Created " + root + "/half");

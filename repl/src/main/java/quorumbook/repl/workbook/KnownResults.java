@@ -1,0 +1,53 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
+import quorumbook.repl.attempt.Submission;
+
+/** The three ways in which a learner at the prompt finds out the answer to a question, so that it is no longer a prediction. */
+final class KnownResults {
+    private KnownResults() {}
+
+    /** They have run the lesson's experiment. */
+    static void afterInput(Attempt attempt, Reading reading, String input) {
+        Map<String, String> values = attempt.given().values();
+        String typed = Submission.particular(input, values).replaceAll("\\s+", " ");
+        reading.experiments().forEach((question, example) -> {
+            if (example.replaceAll("\\s+", " ").equals(typed.replaceFirst(";$", ""))) {
+                attempt.resultIsKnown(question);
+            }
+        });
+    }
+
+    /** They have run their own. If the servers cannot tell, the answer counts as a prediction. */
+    static void beforeAnswer(Attempt attempt, String question) throws InterruptedException {
+        try {
+            if (attempt.lab().isExperimentDone(attempt.bench(), question)) {
+                attempt.resultIsKnown(question);
+            }
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            LoggerFactory.getLogger(KnownResults.class).debug("cannot tell whether the experiment is done", e);
+        }
+    }
+
+    /** A check has run the experiments, and has told them that an answer is wrong. */
+    static void afterCheck(Attempt attempt, Report report) {
+        List<Event> evidence = report.judged().stream()
+                .flatMap(judged -> report.evidence(judged).stream())
+                .toList();
+        if (evidence.stream()
+                .anyMatch(event -> event instanceof Event.Predicted wrong
+                        && attempt.lockedIn(wrong.question()).isPresent())) {
+            attempt.lab().questions().keySet().stream()
+                    .filter(question -> attempt.lockedIn(question).isPresent())
+                    .filter(question -> !attempt.lab().canBeAnsweredAgain(question))
+                    .forEach(attempt::resultIsKnown);
+        }
+    }
+}
