@@ -103,7 +103,7 @@ public interface Cluster extends Rival.Running {
     /** Heals what {@link #isolate}, {@link #cut} or {@link #delay} did to the node. */
     Proof rejoin(NodeId node);
 
-    /** Cuts the one link between two nodes, in both directions; {@link #rejoin} of either heals it. */
+    /** Cuts the one link between two nodes, in both directions; {@link #rejoin} of either heals it. The first must run. */
     Proof cut(NodeId one, NodeId other);
 
     /** Lets all that two nodes tell each other arrive that much later; {@link #rejoin} of either heals it. */

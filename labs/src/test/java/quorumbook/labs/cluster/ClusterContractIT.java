@@ -202,6 +202,24 @@ class ClusterContractIT {
         }
 
         @Test
+        void keepALinkCutWhoseOtherEndWasStopped() throws Exception {
+            rig().needs(Capability.CUT_ZOOKEEPER_LINK);
+            NodeId leader = rig().leader();
+            NodeId stopped = follower();
+            cluster().kill(stopped);
+            cluster().cut(leader, stopped);
+            cluster().start(stopped);
+            Rig.eventually(() -> rig().mode(stopped), Optional.<String>empty()::equals);
+            assertThatThrownBy(() -> cluster().cut(stopped, leader)).hasMessageContaining("is cut already");
+            rig().write(leader, "/while-cut", "v1");
+            assertThat(rig().mode(stopped)).isEmpty();
+
+            cluster().rejoin(stopped);
+            rig().ready();
+            assertThat(rig().read(stopped, "/while-cut")).isEqualTo("v1");
+        }
+
+        @Test
         void tellAFollowerLaterWhenItsLinkToTheLeaderIsSlow() throws Exception {
             rig().needs(Capability.DELAY_ZOOKEEPER_LINK);
             NodeId leader = rig().leader();

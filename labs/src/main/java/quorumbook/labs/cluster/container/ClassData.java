@@ -16,6 +16,7 @@ import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.cluster.driver.DriverCluster;
 
 /**
  * Class-data archives, one volume per image: with it a server starts with half the work. An image's own JVM must write it, so a
@@ -68,9 +69,9 @@ record ClassData(Engine engine, Labels labels, ImageInfoCache cache) {
                         .withName(volume(image))
                         .withLabels(labels.ofHome())
                         .exec());
-        try (ContainerCluster cluster = launch.begin(ClientPorts.RANDOM)) {
-            cluster.awaitReady(READY, Progress.silent());
-            cluster.end(writer(software).id(), WRITING_SECONDS);
+        try (ContainerDriver driver = launch.begin(ClientPorts.RANDOM)) {
+            new DriverCluster(driver).awaitReady(READY, Progress.silent());
+            driver.end(writer(software).id(), node -> node.stop(WRITING_SECONDS));
         }
         cache.write(mark(image), new byte[0]);
         LOG.info("made the class-data archive of {}", image.name());

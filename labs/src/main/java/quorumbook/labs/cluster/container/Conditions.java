@@ -12,15 +12,13 @@ import quorumbook.labs.cluster.NodeId;
 /** What a node is, the engine says; what was asked of it, we remember. */
 final class Conditions {
     private final Collection<ContainerNode> nodes;
-    private final Isolations isolations;
     private final Listing listing;
     /** Nodes that are down because a verb, or the shape, wants them down. */
     private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
 
     /** Of created nodes, none of them started. */
-    Conditions(Engine engine, ContainerResources resources) {
-        this.nodes = resources.nodes();
-        this.isolations = resources.isolations();
+    Conditions(Engine engine, Collection<ContainerNode> nodes) {
+        this.nodes = nodes;
         this.listing = Listing.of(engine, nodes);
         nodes.forEach(this::wantDown);
     }
@@ -44,7 +42,7 @@ final class Conditions {
             return Condition.PAUSED;
         }
         if (Boolean.TRUE.equals(state.getRunning())) {
-            return running(node);
+            return Condition.RUNNING;
         }
         return down.contains(node.id()) ? Condition.STOPPED : Condition.DIED;
     }
@@ -60,13 +58,9 @@ final class Conditions {
     private Condition listed(ContainerNode node, String state) {
         boolean wantedDown = down.contains(node.id());
         return switch (state) {
-            case "running" -> wantedDown ? of(node) : running(node);
+            case "running" -> wantedDown ? of(node) : Condition.RUNNING;
             case "created", "exited" -> wantedDown ? Condition.STOPPED : of(node);
             default -> of(node);
         };
-    }
-
-    private Condition running(ContainerNode node) {
-        return isolations.isIsolated(node.id()) ? Condition.ISOLATED : Condition.RUNNING;
     }
 }

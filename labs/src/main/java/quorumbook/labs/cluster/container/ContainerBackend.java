@@ -30,6 +30,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
+import quorumbook.labs.cluster.driver.DriverCluster;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
@@ -123,7 +124,8 @@ public final class ContainerBackend implements Backend {
         }
         progress.phase("connecting to the Docker engine");
         ClassData archives = archives(run);
-        return launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts);
+        return new DriverCluster(
+                launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts));
     }
 
     /**

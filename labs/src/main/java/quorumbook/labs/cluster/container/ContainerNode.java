@@ -12,22 +12,12 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
-import com.github.dockerjava.api.model.VolumesFrom;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.text.Texts;
 
 /** One server's container: what can be done to it, and what it looks like from outside. Decides nothing. */
@@ -143,98 +133,8 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         }
     }
 
-    /** A file of the data folder, whether or not the container runs. */
-    Optional<byte[]> dataFile(String path) {
-        return contents().file(containerSpec.layout().data() + "/" + path);
-    }
-
-    Map<String, Long> dataFiles(String folder) {
-        return contents().sizes(containerSpec.layout().data() + (folder.isEmpty() ? "" : "/" + folder));
-    }
-
-    String configuration() {
-        return contents()
-                .file(containerSpec.configurationFile())
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .orElseThrow(() -> new ClusterException(Texts.of("Cannot read the configuration of {0}.", id())));
-    }
-
-    void configure(String text) {
-        put(Map.of(containerSpec.configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    List<String> log(int lines) {
-        return contents().log(lines);
-    }
-
-    private Contents contents() {
+    Contents contents() {
         return new Contents(engine, container, id().toString());
-    }
-
-    /**
-     * Empties the data folder of the stopped container, then lays what a new disk would hold.
-     *
-     * @return the names of what the data folder holds now
-     */
-    List<String> wipe() {
-        empty();
-        NodeFiles anew = containerSpec.anew().get();
-        put(containerSpec.dataFiles(anew));
-        return anew.data().keySet().stream().sorted().toList();
-    }
-
-    /** Copies the data folder of the stopped container into a file, as the engine gives it out. */
-    void keep(Path archive) throws IOException {
-        engine.ask(Texts.of("reading the data folder of {0}", id()), docker -> {
-            try (InputStream data = docker.copyArchiveFromContainerCmd(
-                            container, containerSpec.layout().data())
-                    .exec()) {
-                return Files.copy(data, archive);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-    }
-
-    /** Lays into the stopped container what {@link #keep} has copied, and nothing else. */
-    void putBack(Path archive) {
-        empty();
-        String data = containerSpec.layout().data();
-        // The archive begins with the folder's own name.
-        String above = data.substring(0, Math.max(1, data.lastIndexOf('/')));
-        effect("setting back", docker -> {
-            try (InputStream kept = Files.newInputStream(archive)) {
-                docker.copyArchiveToContainerCmd(container)
-                        .withRemotePath(above)
-                        .withTarInputStream(kept)
-                        .exec();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-    }
-
-    private void empty() {
-        String data = containerSpec.layout().data();
-        List<String> left = OneShotContainer.run(
-                        engine,
-                        Texts.of("wiping {0}", id()),
-                        "",
-                        Map.of(),
-                        docker -> docker.createContainerCmd(
-                                        containerSpec.image().name())
-                                .withEntrypoint("sh")
-                                .withCmd("-c", "rm -rf " + data + "/* " + data + "/.[!.]*; ls -A " + data)
-                                .withUser("0:0")
-                                .withLabels(labels.ofRun())
-                                .withHostConfig(HostConfig.newHostConfig()
-                                        .withNetworkMode("none")
-                                        .withVolumesFrom(new VolumesFrom(container))))
-                .said();
-        if (!left.isEmpty()) {
-            throw new ClusterException(
-                    Texts.of("wiping {0} left {1} in its data folder", id(), String.join(", ", left)));
-        }
     }
 
     /** Removes the container and its volumes, running or not. */
@@ -259,7 +159,7 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
         }
     }
 
-    private void effect(String doing, Consumer<DockerClient> command) {
+    void effect(String doing, Consumer<DockerClient> command) {
         effect(doing, Engine.PATIENCE, command);
     }
 

@@ -1,5 +1,7 @@
 package quorumbook.labs.cluster.container;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +9,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Together;
 
@@ -18,9 +21,7 @@ final class ContainerResources {
     private final Networks networks;
     private final LoopbackPorts ports;
     private final Map<NodeId, ContainerNode> nodes;
-    private final Isolations isolations;
-    private final Links links;
-    private final Copies copies;
+    private final Path copyFolder;
     private final Thread hook = new Thread(this::removeAll, "remove-containers");
     private volatile boolean cleared;
 
@@ -29,15 +30,12 @@ final class ContainerResources {
             Networks networks,
             LoopbackPorts ports,
             Map<NodeId, ContainerNode> nodes,
-            Links links,
-            Copies copies) {
+            Path copyFolder) {
         this.spec = spec;
         this.networks = networks;
         this.ports = ports;
         this.nodes = Map.copyOf(nodes);
-        this.isolations = new Isolations(networks);
-        this.links = links;
-        this.copies = copies;
+        this.copyFolder = copyFolder;
     }
 
     /** Should the program end before it is cleared, it goes then. */
@@ -54,37 +52,16 @@ final class ContainerResources {
         return nodes.values();
     }
 
-    /** @throws quorumbook.labs.cluster.ClusterException if the shape has no such node */
     ContainerNode node(NodeId id) {
-        NodeId known = spec.node(id).id();
-        return Objects.requireNonNull(nodes.get(known));
+        return Objects.requireNonNull(nodes.get(id));
     }
 
     Networks networks() {
         return networks;
     }
 
-    Isolations isolations() {
-        return isolations;
-    }
-
-    Copies copies() {
-        return copies;
-    }
-
-    /** Cuts the link between two running nodes; returns what was done at either end. */
-    List<String> cut(NodeId one, NodeId other) {
-        return links.cut(one, other, nodes);
-    }
-
-    /** Heals every link of the node; returns what was done. */
-    List<String> heal(NodeId node) {
-        return links.heal(node, nodes);
-    }
-
-    /** Cuts again what was cut before the node was started anew. */
-    void restore(NodeId started) {
-        links.restore(started, nodes);
+    Path copyFolder() {
+        return copyFolder;
     }
 
     boolean isCleared() {
@@ -121,8 +98,8 @@ final class ContainerResources {
             });
             networks.remove();
             ports.close();
-            copies.remove();
-        } catch (RuntimeException e) {
+            Folders.delete(copyFolder);
+        } catch (IOException | RuntimeException e) {
             // An engine that is gone has ended the servers; what it still keeps of them, the next sweep removes.
             LOG.warn("closing {} was not complete", spec.describe(), e);
         }

@@ -4,7 +4,6 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,19 +16,21 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.text.Texts;
 
 /** Verifies that an operation on a container took effect, because Docker's reply alone does not prove it. */
-record EffectVerifier(Networks networks, Clock clock) {
+final class EffectVerifier {
     private static final Duration EFFECT = Duration.ofSeconds(10);
     private static final int CONNECT_MILLIS = 1_000;
     private static final int KILLED = 137;
 
-    List<String> running(ContainerNode node, String verb) {
+    private EffectVerifier() {}
+
+    static List<String> running(ContainerNode node, String verb) {
         ContainerState state = see(
                 node, verb, seen -> Boolean.TRUE.equals(seen.getRunning()) && !Boolean.TRUE.equals(seen.getPaused()));
         return List.of(Texts.of("container {0} runs as process {1}", node.name(), state.getPidLong()));
     }
 
     /** A server with a bad configuration may have exited again before the first look. */
-    List<String> started(ContainerNode node) {
+    static List<String> started(ContainerNode node) {
         ContainerState state = see(
                 node, "started", seen -> Boolean.TRUE.equals(seen.getRunning()) || "exited".equals(seen.getStatus()));
         return List.of(
@@ -40,7 +41,7 @@ record EffectVerifier(Networks networks, Clock clock) {
                                 node.name(), state.getExitCodeLong()));
     }
 
-    List<String> ended(ContainerNode node, String verb) {
+    static List<String> ended(ContainerNode node, String verb) {
         ContainerState state = see(node, verb, seen -> !Boolean.TRUE.equals(seen.getRunning()));
         long code = Optional.ofNullable(state.getExitCodeLong()).orElse(-1L);
         String how = "stopped".equals(verb) && code == KILLED ? ", killed because it did not end when asked" : "";
@@ -52,17 +53,17 @@ record EffectVerifier(Networks networks, Clock clock) {
         return evidence;
     }
 
-    List<String> paused(ContainerNode node) {
+    static List<String> paused(ContainerNode node) {
         see(node, "paused", seen -> Boolean.TRUE.equals(seen.getPaused()));
         return List.of(Texts.of("container {0} is frozen", node.name()));
     }
 
-    List<String> wiped(ContainerNode node, List<String> left) {
+    static List<String> wiped(ContainerNode node, List<String> left) {
         String what = left.isEmpty() ? "is empty" : Texts.of("holds {0} and nothing else", String.join(", ", left));
         return List.of(Texts.of("the data folder of {0} {1}", node.id(), what));
     }
 
-    List<String> isolated(ContainerNode node) {
+    static List<String> isolated(ContainerNode node, Networks networks) {
         await(node, "isolated", () -> address(node, networks).isEmpty());
         List<String> evidence = new ArrayList<>();
         evidence.add(Texts.of("{0} has no address any more on the network of its peers", node.id()));
@@ -73,7 +74,7 @@ record EffectVerifier(Networks networks, Clock clock) {
     }
 
     /** What was healed, and the node's address if it runs. */
-    List<String> rejoined(ContainerNode node, List<String> healed) {
+    static List<String> rejoined(ContainerNode node, Networks networks, List<String> healed) {
         List<String> evidence = new ArrayList<>(healed);
         if (node.isRunning()) {
             await(node, "rejoined", () -> address(node, networks).isPresent());

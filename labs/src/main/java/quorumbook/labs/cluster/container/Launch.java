@@ -75,32 +75,32 @@ final class Launch {
         this.progress = progress;
     }
 
-    /** The cluster, its nodes running unless the shape is stopped at first. */
-    ContainerCluster begin(ClientPorts clientPorts) {
+    /** The cluster's driver, with the nodes running unless the shape is stopped at first. */
+    ContainerDriver begin(ClientPorts clientPorts) {
         for (int attempt = 1; ; attempt++) {
             // The engine may refuse a standard port that looks free from here, and would do so each time.
             ClientPorts wanted = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
-            ContainerCluster cluster = ShutdownGuard.never(() -> create(wanted));
+            ContainerDriver driver = ShutdownGuard.never(() -> create(wanted));
             try {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase(Texts.of("starting {0}", spec.describe()));
-                    cluster.startAll();
+                    driver.startAll();
                 }
-                return cluster;
+                return driver;
             } catch (DockerException e) {
-                cluster.close();
+                driver.close();
                 if (attempt == ATTEMPTS || !isPortTaken(e)) {
                     throw refused(e);
                 }
                 LOG.info("a port was taken meanwhile, choosing others", e);
             } catch (RuntimeException e) {
-                cluster.close();
+                driver.close();
                 throw e;
             }
         }
     }
 
-    private ContainerCluster create(ClientPorts clientPorts) {
+    private ContainerDriver create(ClientPorts clientPorts) {
         progress.phase(Texts.of("creating {0}", spec.describe()));
         String name = "quorumbook-" + labels.run() + "-" + NUMBER.incrementAndGet();
         List<NodeSpec> specs = spec.nodes();
@@ -114,11 +114,10 @@ final class Launch {
             });
             Map<NodeId, ContainerNode> nodes = new HashMap<>();
             created.forEach(node -> nodes.put(node.id(), node));
-            Links links = new Links(engine, networks, labels, toolbox);
-            Copies copies = new Copies(folder.resolve(name));
             ContainerResources resources =
-                    new ContainerResources(spec, networks, ports, nodes, links, copies).guarded();
-            return new ContainerCluster(engine, resources, capabilities);
+                    new ContainerResources(spec, networks, ports, nodes, folder.resolve(name)).guarded();
+            return new ContainerDriver(
+                    engine, resources, new ContainerLinks(engine, resources, labels, toolbox), capabilities);
         } catch (RuntimeException e) {
             removeAll(name, networks);
             ports.close();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
@@ -58,7 +59,7 @@ final class ArchiveTraining {
         Path draft = environment.archives().draft(software, run.id());
         NodeId node = software == Software.ZOOKEEPER ? NodeId.zk(2) : NodeId.kafka(1);
         Commands commands = environment.commands(run).training(node, draft);
-        try (ProcessCluster cluster = backend.launch(shape(software), run, commands, Progress.silent())) {
+        try (Cluster cluster = backend.launch(shape(software), run, commands, Progress.silent())) {
             cluster.awaitReady(PATIENCE, Progress.silent());
             if (software == Software.ZOOKEEPER) {
                 // Once a follower, once the leader: it is to know both.

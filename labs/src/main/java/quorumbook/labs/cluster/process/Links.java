@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
@@ -83,8 +82,8 @@ final class Links implements AutoCloseable {
         return links.stream().filter(link -> link.touches(node)).toList();
     }
 
-    Stream<Link> between(NodeId one, NodeId other) {
-        return links.stream().filter(link -> link.joins(one, other));
+    Link between(NodeId one, NodeId other) {
+        return links.stream().filter(link -> link.joins(one, other)).findFirst().orElseThrow();
     }
 
     void heal(Link link) {

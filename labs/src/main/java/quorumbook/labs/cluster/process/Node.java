@@ -1,20 +1,13 @@
 package quorumbook.labs.cluster.process;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
@@ -183,13 +176,6 @@ final class Node {
         return disk;
     }
 
-    /** Empties the data folder, but for what {@code files} lays there before a first start. */
-    List<String> wipe(NodeFiles files) throws IOException {
-        disk.wipe();
-        disk.lay(files);
-        return List.of(disk.emptiness(files));
-    }
-
     List<String> serverLog(int lines) throws IOException {
         List<String> log = new ArrayList<>(Tail.of(folder.resolve(LOG), lines));
         log.addAll(Tail.of(folder.resolve(CONSOLE), lines));
@@ -207,49 +193,6 @@ final class Node {
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot read the server log of {0} ({1}).", id(), e.getMessage()), e);
         }
-    }
-
-    Optional<byte[]> dataFile(String path) throws IOException {
-        Path file = inDataFolder(path);
-        return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
-    }
-
-    Map<String, Long> dataFiles(String folder) throws IOException {
-        Path root = inDataFolder(folder);
-        Map<String, Long> sizes = new HashMap<>();
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (!file.equals(root)) {
-                    sizes.put(root.relativize(file).toString().replace(File.separatorChar, '/'), attributes.size());
-                }
-                return FileVisitResult.CONTINUE;
-            }
-
-            /** The folder may be missing, and a running server deletes files. */
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return sizes;
-    }
-
-    OptionalLong dataFileSize(String path) {
-        try {
-            return OptionalLong.of(Files.size(inDataFolder(path)));
-        } catch (IOException missing) {
-            return OptionalLong.empty();
-        }
-    }
-
-    private Path inDataFolder(String path) {
-        Path data = disk.data();
-        Path file = data.resolve(path).normalize();
-        if (!file.startsWith(data)) {
-            throw new ClusterException(Texts.of("{0} leads out of the data folder of {1}.", path, id()));
-        }
-        return file;
     }
 
     /** Ends the process at once, whatever its condition, without waiting. */

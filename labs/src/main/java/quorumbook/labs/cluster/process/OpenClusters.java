@@ -5,22 +5,22 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The clusters of this JVM, which a shutdown hook closes if nobody else has. */
 final class OpenClusters {
-    private static final Set<ProcessCluster> OPEN = hooked();
+    private static final Set<ProcessDriver> OPEN = hooked();
 
     private OpenClusters() {}
 
-    static void add(ProcessCluster cluster) {
+    static void add(ProcessDriver cluster) {
         OPEN.add(cluster);
     }
 
-    static void remove(ProcessCluster cluster) {
+    static void remove(ProcessDriver cluster) {
         OPEN.remove(cluster);
     }
 
-    private static Set<ProcessCluster> hooked() {
-        Set<ProcessCluster> open = ConcurrentHashMap.newKeySet();
+    private static Set<ProcessDriver> hooked() {
+        Set<ProcessDriver> open = ConcurrentHashMap.newKeySet();
         Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> open.forEach(ProcessCluster::close), "quorumbook-close-clusters"));
+                .addShutdownHook(new Thread(() -> open.forEach(ProcessDriver::close), "quorumbook-close-clusters"));
         return open;
     }
 }

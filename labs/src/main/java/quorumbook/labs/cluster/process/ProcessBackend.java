@@ -30,6 +30,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.config.Versions;
+import quorumbook.labs.cluster.driver.DriverCluster;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 
@@ -98,14 +99,15 @@ public final class ProcessBackend implements Backend {
         return launch(spec, run, environment(run).commands(run), progress);
     }
 
-    ProcessCluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
+    Cluster launch(ClusterSpec spec, Run run, Commands commands, Progress progress) {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
             throw new ClusterException(NOT_ON_WINDOWS + KAFKA_ON_WINDOWS);
         }
         progress.phase(Texts.of("preparing {0}", spec.describe()));
         ProcessResources resources = environment(run).prepare(spec, run, commands, clientPorts);
-        ProcessCluster cluster = new ProcessCluster(resources, capabilities(spec), OpenClusters::remove);
-        OpenClusters.add(cluster);
+        ProcessDriver driver = new ProcessDriver(resources, capabilities(spec));
+        OpenClusters.add(driver);
+        Cluster cluster = new DriverCluster(driver);
         try {
             if (spec.initially() == Initially.RUNNING) {
                 progress.phase(Texts.of("starting {0}", spec.describe()));
@@ -189,7 +191,7 @@ public final class ProcessBackend implements Backend {
         @Override
         public Running launch(ClusterSpec spec, Run run) {
             Commands commands = new OfficialCommands(run.id(), environment(run).classPath());
-            ProcessCluster cluster = ProcessBackend.this.launch(spec, run, commands, Progress.silent());
+            Cluster cluster = ProcessBackend.this.launch(spec, run, commands, Progress.silent());
             try {
                 cluster.awaitReady(PATIENCE, Progress.silent());
                 return cluster;

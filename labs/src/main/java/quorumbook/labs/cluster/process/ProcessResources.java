@@ -33,8 +33,6 @@ final class ProcessResources {
     private final Commands commands;
     private final List<Node> nodes;
     private final Links links;
-    private final Isolations isolations;
-    private final Copies copies;
     private volatile boolean cleared;
 
     private ProcessResources(
@@ -45,8 +43,6 @@ final class ProcessResources {
         this.commands = commands;
         this.nodes = nodes;
         this.links = links;
-        this.isolations = new Isolations(links);
-        this.copies = new Copies(folder.resolve(KEPT));
     }
 
     static ProcessResources prepare(
@@ -105,12 +101,16 @@ final class ProcessResources {
         return nodes;
     }
 
-    Copies copies() {
-        return copies;
+    Node node(NodeId id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
-    Isolations isolations() {
-        return isolations;
+    Path copyFolder() {
+        return folder.resolve(KEPT);
+    }
+
+    Links links() {
+        return links;
     }
 
     List<String> command(Node node) {

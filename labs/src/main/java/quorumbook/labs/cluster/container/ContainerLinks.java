@@ -2,26 +2,29 @@ package quorumbook.labs.cluster.container;
 
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Together;
+import quorumbook.labs.cluster.driver.LinkDriver;
+import quorumbook.labs.cluster.driver.LinkFault;
 import quorumbook.labs.text.Texts;
 
 /**
- * Single links that are cut: each end drops what it would send to the other's address. A short-lived container that shares
- * the server's network sets the route, so the server's own container needs no rights and no tools.
+ * Link faults between containers. An isolated node leaves the network of its peers. Each end of a cut link drops what it
+ * would send to the other's address. A short-lived container that shares the server's network sets that route, so
+ * the server's own container needs no rights and no tools.
  */
-final class Links {
+final class ContainerLinks implements LinkDriver {
     private final Engine engine;
-    private final Networks networks;
+    private final ContainerResources resources;
     private final Labels labels;
     /** An image with the {@code ip} command, which Kafka's has and ZooKeeper's has not. */
     private final String toolbox;
@@ -29,48 +32,79 @@ final class Links {
     /** The pairs whose link is cut → at which end which address leads nowhere. */
     private final Map<Set<NodeId>, Map<NodeId, String>> cuts = new ConcurrentHashMap<>();
 
-    Links(Engine engine, Networks networks, Labels labels, String toolbox) {
+    ContainerLinks(Engine engine, ContainerResources resources, Labels labels, String toolbox) {
         this.engine = engine;
-        this.networks = networks;
+        this.resources = resources;
         this.labels = labels;
         this.toolbox = toolbox;
     }
 
-    /** Cuts the link between two running nodes; returns what was done at either end. */
-    List<String> cut(NodeId one, NodeId other, Map<NodeId, ContainerNode> nodes) {
-        if (one.equals(other)) {
-            throw new ClusterException(Texts.of("{0} has no link to {1}.", one, other));
-        }
-        if (cuts.containsKey(Set.of(one, other))) {
-            throw new ClusterException(
-                    Texts.of("The link between {0} and {1} is cut already; /rejoin {2} heals it.", one, other, one));
+    @Override
+    public List<String> isolate(NodeId id) {
+        ContainerNode node = resources.node(id);
+        resources.networks().leave(id, node.container());
+        return EffectVerifier.isolated(node, resources.networks());
+    }
+
+    @Override
+    public List<String> cut(NodeId one, NodeId other) {
+        if (!resources.node(other).isRunning()) {
+            // It has no address now, so restore() sets the routes.
+            cuts.put(Set.of(one, other), Map.of());
+            return List.of(Texts.of("{0} is not running, and the link stays cut when it starts", other));
         }
         try {
-            return drop(one, other, nodes);
+            return drop(one, other);
         } catch (RuntimeException e) {
-            unroute(cuts.getOrDefault(Set.of(one, other), Map.of()), nodes);
+            unroute(cuts.getOrDefault(Set.of(one, other), Map.of()));
             cuts.remove(Set.of(one, other));
             throw e;
         }
     }
 
-    private List<String> drop(NodeId one, NodeId other, Map<NodeId, ContainerNode> nodes) {
+    private List<String> drop(NodeId one, NodeId other) {
         Map<NodeId, String> lost = new ConcurrentHashMap<>();
         cuts.put(Set.of(one, other), lost);
         return Together.map(List.of(List.of(one, other), List.of(other, one)), ends -> {
-            String address = address(node(nodes, ends.get(1)));
-            route("add", node(nodes, ends.get(0)), address);
+            String address = address(resources.node(ends.get(1)));
+            route("add", resources.node(ends.get(0)), address);
             lost.put(ends.get(0), address);
             return Texts.of("{0} drops everything for {1} ({2})", ends.get(0), ends.get(1), address);
         });
     }
 
+    @Override
+    public List<String> delay(NodeId one, NodeId other, Duration by) {
+        // No image that is used here has the command for that.
+        throw new ClusterException(refusal(one, LinkFault.DELAY));
+    }
+
+    @Override
+    public String refusal(NodeId node, LinkFault fault) {
+        return fault == LinkFault.DELAY
+                ? "The container runtime cannot slow down a link. Try --runtime processes."
+                : Texts.of(
+                        "The container runtime needs the image of Kafka to cut a link of {0}. Run quorumbook doctor --pull.",
+                        node);
+    }
+
+    @Override
+    public List<String> rejoin(NodeId id, Set<NodeId> isolated) {
+        ContainerNode node = resources.node(id);
+        List<String> healed = heal(id);
+        if (isolated.contains(id)) {
+            resources.networks().join(id, node.container());
+            healed.add(Texts.of("{0} is on the network of its peers again", id));
+        }
+        return EffectVerifier.rejoined(node, resources.networks(), healed);
+    }
+
     /** Heals every link of the node; returns what was done. */
-    List<String> heal(NodeId node, Map<NodeId, ContainerNode> nodes) {
+    private List<String> heal(NodeId node) {
         List<String> healed = new ArrayList<>();
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
             if (pair.contains(node)) {
-                unroute(cuts.getOrDefault(pair, Map.of()), nodes);
+                unroute(cuts.getOrDefault(pair, Map.of()));
                 cuts.remove(pair);
                 healed.add(Texts.of(
                         "the link between {0} is whole",
@@ -83,24 +117,24 @@ final class Links {
     }
 
     /** Cuts again what was cut before the node was started anew: it has a new network, and perhaps another address. */
-    void restore(NodeId started, Map<NodeId, ContainerNode> nodes) {
+    void restore(NodeId started) {
         for (Set<NodeId> pair : List.copyOf(cuts.keySet())) {
             NodeId peer = pair.stream()
                     .filter(node -> !node.equals(started))
                     .findFirst()
                     .orElseThrow();
-            if (pair.contains(started) && node(nodes, peer).isRunning()) {
+            if (pair.contains(started) && resources.node(peer).isRunning()) {
                 Map<NodeId, String> before = new HashMap<>(cuts.getOrDefault(pair, Map.of()));
                 before.remove(started);
-                unroute(before, nodes);
-                drop(started, peer, nodes);
+                unroute(before);
+                drop(started, peer);
             }
         }
     }
 
-    private void unroute(Map<NodeId, String> lost, Map<NodeId, ContainerNode> nodes) {
+    private void unroute(Map<NodeId, String> lost) {
         Together.map(List.copyOf(lost.entrySet()), end -> {
-            ContainerNode node = node(nodes, end.getKey());
+            ContainerNode node = resources.node(end.getKey());
             if (node.isRunning()) {
                 route("del", node, end.getValue());
             }
@@ -108,12 +142,8 @@ final class Links {
         });
     }
 
-    private static ContainerNode node(Map<NodeId, ContainerNode> nodes, NodeId id) {
-        return Objects.requireNonNull(nodes.get(id));
-    }
-
     private String address(ContainerNode node) {
-        Optional<String> address = networks.addressAmongPeers(node.id(), node.container());
+        Optional<String> address = resources.networks().addressAmongPeers(node.id(), node.container());
         return address.orElseThrow(() -> new ClusterException(Texts.of(
                 "cannot cut a link of {0}: it has no address among its peers, it is isolated or down", node.id())));
     }

@@ -3,67 +3,42 @@ package quorumbook.labs.cluster.process;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.await.Eventually;
-import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.driver.LinkDriver;
+import quorumbook.labs.cluster.driver.LinkFault;
 import quorumbook.labs.text.Texts;
 
-/** Which links of an ensemble are cut or slow, and whom that isolates. */
-final class Isolations {
+/** Link faults between ZooKeeper processes, which reach each other through a relay that can hold or delay their bytes. */
+record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
     private static final Duration LOOK_FOR_BYTES = Duration.ofSeconds(1);
 
-    private final Links links;
-    private final Set<NodeId> isolated = ConcurrentHashMap.newKeySet();
-
-    Isolations(Links links) {
-        this.links = links;
-    }
-
-    boolean isIsolated(NodeId node) {
-        return isolated.contains(node);
-    }
-
-    List<String> isolate(NodeId node) throws InterruptedException {
-        if (!isolated.add(node)) {
-            throw new ClusterException(Texts.of("{0} is isolated already; /rejoin {1} heals it.", node, node));
-        }
+    @Override
+    public List<String> isolate(NodeId node) throws InterruptedException {
         return hold(links.of(node));
     }
 
-    List<String> cut(NodeId one, NodeId other) throws InterruptedException {
-        return hold(List.of(whole(one, other)));
+    @Override
+    public List<String> cut(NodeId one, NodeId other) throws InterruptedException {
+        return hold(List.of(links.between(one, other)));
     }
 
-    List<String> delay(NodeId one, NodeId other, Duration by) throws InterruptedException {
-        Link link = whole(one, other);
+    @Override
+    public List<String> delay(NodeId one, NodeId other, Duration by) throws InterruptedException {
+        Link link = links.between(one, other);
         link.slowDown(by);
         return List.of(
                 Texts.of("late by {0} ms: {1}", by.toMillis(), link),
                 Texts.of("{0} bytes were sent into it so far", sent(List.of(link))));
     }
 
-    private Link whole(NodeId one, NodeId other) {
-        Link link = links.between(one, other)
-                .findFirst()
-                .orElseThrow(() -> new ClusterException(Texts.of("{0} has no link to {1}.", one, other)));
-        if (!link.isWhole()) {
-            String what = link.isHeld() ? "cut" : "slow";
-            throw new ClusterException(Texts.of("The link {0} is {1} already; /rejoin {2} heals it.", link, what, one));
-        }
-        return link;
-    }
-
-    /** Heals every link of the node but those to a peer that is itself isolated. */
-    List<String> rejoin(NodeId node) {
+    @Override
+    public List<String> rejoin(NodeId node, Set<NodeId> isolated) {
         List<Link> harmed =
                 links.of(node).stream().filter(link -> !link.isWhole()).toList();
-        if (harmed.isEmpty()) {
-            throw new ClusterException(Texts.of("{0} is not isolated, and no link of it is cut or slow.", node));
-        }
-        isolated.remove(node);
         List<Link> healing = harmed.stream()
-                .filter(link -> isolated.stream().noneMatch(link::touches))
+                .filter(link -> isolated.stream().noneMatch(peer -> link.joins(node, peer)))
                 .toList();
         long bytes = healing.stream().mapToLong(Link::bytes).sum();
         healing.forEach(links::heal);
@@ -75,6 +50,19 @@ final class Isolations {
                         names(harmed.stream()
                                 .filter(link -> !healing.contains(link))
                                 .toList())));
+    }
+
+    @Override
+    public String refusal(NodeId node, LinkFault fault) {
+        if (node.kind() != NodeId.Kind.ZK) {
+            return Texts.of(
+                    "The process runtime cannot cut {0} off from its peers: Kafka's nodes tell everybody the"
+                            + " same address. Try --runtime containers, or /pause {1}.",
+                    node, node);
+        }
+        return spec.isReconfigurable()
+                ? "The process runtime cannot isolate the servers of an ensemble with dynamic reconfiguration. Try /pause."
+                : Texts.of("The process runtime cannot cut off {0}: its links are those that you wrote.", node);
     }
 
     /** Servers of a quorum ping each other twice a tick: bytes that get stuck show that the cut is where it should be. */

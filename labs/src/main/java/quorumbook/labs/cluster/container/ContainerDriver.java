@@ -1,0 +1,162 @@
+package quorumbook.labs.cluster.container;
+
+import com.github.dockerjava.api.exception.DockerException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.Together;
+import quorumbook.labs.cluster.driver.ClusterDriver;
+import quorumbook.labs.cluster.driver.FileDriver;
+import quorumbook.labs.cluster.driver.LinkDriver;
+import quorumbook.labs.text.Texts;
+
+/** Runs a cluster's servers as containers. */
+final class ContainerDriver implements ClusterDriver {
+    private final ContainerResources resources;
+    private final ContainerLinks links;
+    private final Set<Capability> capabilities;
+    private final Conditions conditions;
+
+    /** Of created nodes, none of them started. */
+    ContainerDriver(Engine engine, ContainerResources resources, ContainerLinks links, Set<Capability> capabilities) {
+        this.resources = resources;
+        this.links = links;
+        this.capabilities = capabilities;
+        this.conditions = new Conditions(engine, resources.nodes());
+    }
+
+    /** Starts every node at once; for a launch. */
+    void startAll() {
+        Together.map(
+                resources.nodes().stream()
+                        .filter(node -> !spec().isSpare(node.id()))
+                        .toList(),
+                node -> {
+                    node.start();
+                    conditions.wantUp(node);
+                    return node;
+                });
+    }
+
+    @Override
+    public String runtime() {
+        return ContainerBackend.NAME;
+    }
+
+    @Override
+    public ClusterSpec spec() {
+        return resources.spec();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return capabilities;
+    }
+
+    @Override
+    public Condition condition(NodeId id) {
+        return conditions.of(resources.node(id));
+    }
+
+    @Override
+    public Map<NodeId, Condition> conditions() {
+        return conditions.ofAll();
+    }
+
+    @Override
+    public Endpoint client(NodeId id) {
+        return new Endpoint("127.0.0.1", resources.node(id).containerSpec().port());
+    }
+
+    @Override
+    public List<String> start(NodeId id) {
+        ContainerNode node = resources.node(id);
+        node.start();
+        conditions.wantUp(node);
+        links.restore(id);
+        return EffectVerifier.started(node);
+    }
+
+    @Override
+    public List<String> stop(NodeId id) {
+        return EffectVerifier.ended(end(id, ContainerNode::stop), "stopped");
+    }
+
+    @Override
+    public List<String> kill(NodeId id) {
+        return EffectVerifier.ended(end(id, ContainerNode::kill), "killed");
+    }
+
+    /** Ends the node in the given way, without verifying it. */
+    ContainerNode end(NodeId id, Consumer<ContainerNode> how) {
+        ContainerNode node = resources.node(id);
+        // Before, so that nobody who looks meanwhile sees a death that nobody asked for.
+        conditions.wantDown(node);
+        how.accept(node);
+        return node;
+    }
+
+    @Override
+    public List<String> pause(NodeId id) {
+        ContainerNode node = resources.node(id);
+        node.pause();
+        return EffectVerifier.paused(node);
+    }
+
+    @Override
+    public List<String> resume(NodeId id) {
+        ContainerNode node = resources.node(id);
+        node.resume();
+        return EffectVerifier.running(node, "resumed");
+    }
+
+    @Override
+    public List<String> serverLog(NodeId id, int lines) {
+        return resources.node(id).contents().log(lines);
+    }
+
+    @Override
+    public FileDriver files(NodeId id) {
+        return new ContainerFiles(resources.node(id));
+    }
+
+    @Override
+    public LinkDriver links() {
+        return links;
+    }
+
+    @Override
+    public Path copyFolder() {
+        return resources.copyFolder();
+    }
+
+    @Override
+    public void operationEnded() {
+        conditions.mayHaveChanged();
+    }
+
+    @Override
+    public Optional<String> explain(RuntimeException failure) {
+        return failure instanceof DockerException
+                ? Optional.of(Texts.of("the Docker engine says: {0}", Engine.reason(failure)))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return resources.isCleared();
+    }
+
+    @Override
+    public void close() {
+        resources.clear();
+    }
+}

@@ -1,0 +1,137 @@
+package quorumbook.labs.cluster.container;
+
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.VolumesFrom;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.DataSum;
+import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.cluster.driver.FileDriver;
+import quorumbook.labs.text.Texts;
+
+/** A server's files in its container, whether or not that runs. A copy is the tar archive that the engine gives out. */
+record ContainerFiles(ContainerNode node) implements FileDriver {
+    @Override
+    public NodeFiles original() {
+        return node.containerSpec().files();
+    }
+
+    @Override
+    public String configuration() throws IOException {
+        String file = node.containerSpec().configurationFile();
+        return new String(
+                node.contents().file(file).orElseThrow(() -> new NoSuchFileException(file)), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void configure(String text) {
+        node.put(Map.of(node.containerSpec().configurationFile(), text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public Optional<byte[]> read(String path) {
+        return node.contents().file(data() + "/" + path);
+    }
+
+    @Override
+    public Map<String, Long> list(String folder) {
+        return node.contents().sizes(data() + (folder.isEmpty() ? "" : "/" + folder));
+    }
+
+    @Override
+    public void write(String path, byte[] content) {
+        node.put(Map.of(data() + "/" + path, content));
+    }
+
+    @Override
+    public List<String> wipe() {
+        empty();
+        NodeFiles anew = node.containerSpec().anew().get();
+        node.put(node.containerSpec().dataFiles(anew));
+        return EffectVerifier.wiped(node, anew.data().keySet().stream().sorted().toList());
+    }
+
+    @Override
+    public void copyTo(Path copy) {
+        readDataFolder(archive -> Files.copy(archive, copy));
+    }
+
+    @Override
+    public void restoreFrom(Path copy) throws IOException {
+        // The archive begins with the folder's own name.
+        String above = data().substring(0, Math.max(1, data().lastIndexOf('/')));
+        try (InputStream archive = Files.newInputStream(copy)) {
+            empty();
+            node.effect(
+                    "setting back",
+                    docker -> docker.copyArchiveToContainerCmd(node.container())
+                            .withRemotePath(above)
+                            .withTarInputStream(archive)
+                            .exec());
+        }
+    }
+
+    @Override
+    public DataSum sum() {
+        return readDataFolder(Tar::sum);
+    }
+
+    @Override
+    public DataSum sumOf(Path copy) throws IOException {
+        try (InputStream archive = Files.newInputStream(copy)) {
+            return Tar.sum(archive);
+        }
+    }
+
+    @FunctionalInterface
+    private interface ArchiveReader<T> {
+        T read(InputStream archive) throws IOException;
+    }
+
+    private <T> T readDataFolder(ArchiveReader<T> reader) {
+        return node.engine().ask(Texts.of("reading the data folder of {0}", node.id()), docker -> {
+            try (InputStream archive =
+                    docker.copyArchiveFromContainerCmd(node.container(), data()).exec()) {
+                return reader.read(archive);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private void empty() {
+        String data = data();
+        List<String> left = OneShotContainer.run(
+                        node.engine(),
+                        Texts.of("wiping {0}", node.id()),
+                        "",
+                        Map.of(),
+                        docker -> docker.createContainerCmd(
+                                        node.containerSpec().image().name())
+                                .withEntrypoint("sh")
+                                .withCmd("-c", "rm -rf " + data + "/* " + data + "/.[!.]*; ls -A " + data)
+                                .withUser("0:0")
+                                .withLabels(node.labels().ofRun())
+                                .withHostConfig(HostConfig.newHostConfig()
+                                        .withNetworkMode("none")
+                                        .withVolumesFrom(new VolumesFrom(node.container()))))
+                .said();
+        if (!left.isEmpty()) {
+            throw new ClusterException(
+                    Texts.of("wiping {0} left {1} in its data folder", node.id(), String.join(", ", left)));
+        }
+    }
+
+    private String data() {
+        return node.containerSpec().layout().data();
+    }
+}

@@ -1,0 +1,77 @@
+package quorumbook.labs.cluster.driver;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+
+/**
+ * Starts and ends the servers of one cluster in one runtime. {@link DriverCluster} has checked that the node exists and that
+ * its condition allows the operation, and holds the cluster's lock; only {@link #stop} runs for several nodes at once. An
+ * operation returns once it has seen its effect, with at least one sentence of evidence. Queries come from any thread.
+ */
+public interface ClusterDriver extends AutoCloseable {
+    /** The backend's name. */
+    String runtime();
+
+    ClusterSpec spec();
+
+    Set<Capability> capabilities();
+
+    /** Never {@link Condition#ISOLATED}, which the cluster keeps track of. */
+    Condition condition(NodeId node);
+
+    /** Of every node; it may lag as {@code Cluster.conditions} allows. */
+    default Map<NodeId, Condition> conditions() {
+        return spec().nodes().stream().map(NodeSpec::id).collect(Collectors.toMap(id -> id, this::condition));
+    }
+
+    Endpoint client(NodeId node);
+
+    List<String> start(NodeId node) throws IOException, InterruptedException;
+
+    List<String> stop(NodeId node) throws InterruptedException;
+
+    List<String> kill(NodeId node) throws InterruptedException;
+
+    List<String> pause(NodeId node) throws InterruptedException;
+
+    List<String> resume(NodeId node) throws InterruptedException;
+
+    List<String> serverLog(NodeId node, int lines) throws IOException;
+
+    FileDriver files(NodeId node);
+
+    LinkDriver links();
+
+    /** Where copies of data folders go. {@link #close} deletes it. */
+    Path copyFolder();
+
+    /** Called after each operation, whether or not it succeeded. */
+    default void operationEnded() {}
+
+    /** What an exception of the runtime's own library means, as a clause; empty for any other exception. */
+    default Optional<String> explain(RuntimeException failure) {
+        return Optional.empty();
+    }
+
+    /** A node that did not become ready because another program bound its port first. */
+    default Optional<NodeId> nodeWithTakenPort() {
+        return Optional.empty();
+    }
+
+    boolean isClosed();
+
+    /** Ends every server and removes every trace. It does not wait for the lock, and may be called again. */
+    @Override
+    void close();
+}

@@ -1,0 +1,43 @@
+package quorumbook.labs.cluster.driver;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.DataSum;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.text.Texts;
+
+/** Copies data folders and puts them back, with checksums as the evidence. */
+final class DataCopies {
+    private final ClusterDriver driver;
+    private final AtomicInteger made = new AtomicInteger();
+
+    DataCopies(ClusterDriver driver) {
+        this.driver = driver;
+    }
+
+    /** An unused path for a copy. */
+    Path next(NodeId node) {
+        return driver.copyFolder().resolve(node + "-" + made.incrementAndGet());
+    }
+
+    List<String> keep(NodeId node, Path copy) throws IOException {
+        FileDriver files = driver.files(node);
+        Files.createDirectories(driver.copyFolder());
+        files.copyTo(copy);
+        return List.of(Texts.of("its data folder holds {0}", files.sumOf(copy)));
+    }
+
+    List<String> setBack(NodeId node, Path copy) throws IOException {
+        if (!copy.startsWith(driver.copyFolder()) || !Files.exists(copy)) {
+            throw new ClusterException(Texts.of("What was kept of {0} is not with this cluster any more.", node));
+        }
+        FileDriver files = driver.files(node);
+        DataSum before = files.sum();
+        files.restoreFrom(copy);
+        return DataSum.setBack(node, before, files.sumOf(copy), files.sum());
+    }
+}

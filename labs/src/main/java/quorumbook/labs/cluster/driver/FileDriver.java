@@ -1,0 +1,50 @@
+package quorumbook.labs.cluster.driver;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import quorumbook.labs.cluster.DataSum;
+import quorumbook.labs.cluster.config.NodeFiles;
+
+/**
+ * The data folder and the configuration file of one node. Paths are relative to the data folder, and never lead out of it.
+ * The data folder is changed or copied only while the node is not running.
+ */
+public interface FileDriver {
+    /** The files as they were when the cluster was created. */
+    NodeFiles original();
+
+    String configuration() throws IOException;
+
+    void configure(String text) throws IOException;
+
+    Optional<byte[]> read(String path) throws IOException;
+
+    /** The size of each file below the folder, by its path in that folder. */
+    Map<String, Long> list(String folder) throws IOException;
+
+    /** Empty if there is no such file, or if it would have to be read. */
+    default OptionalLong size(String path) {
+        return OptionalLong.empty();
+    }
+
+    void write(String path, byte[] content) throws IOException;
+
+    /** Leaves what the data folder holds before a first start, and returns the evidence. */
+    List<String> wipe() throws IOException;
+
+    /** Copies the data folder to a path that does not exist yet, in a form of the driver's choice. */
+    void copyTo(Path copy) throws IOException;
+
+    /** Replaces the data folder with a copy. */
+    void restoreFrom(Path copy) throws IOException;
+
+    /** The checksum of the data folder. */
+    DataSum sum() throws IOException;
+
+    /** The {@link #sum} of the data folder when this copy was made. */
+    DataSum sumOf(Path copy) throws IOException;
+}

@@ -1,0 +1,30 @@
+package quorumbook.labs.cluster.driver;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import quorumbook.labs.cluster.NodeId;
+
+/**
+ * Cuts, delays and heals the links between the nodes of one cluster. A fault lasts while its nodes stop and start. It is only
+ * asked for what the cluster's capabilities list, and each operation returns its evidence.
+ */
+public interface LinkDriver {
+    List<String> isolate(NodeId node) throws InterruptedException;
+
+    /** The link is intact, and {@code one} runs. After a {@code RuntimeException} the link is still intact. */
+    List<String> cut(NodeId one, NodeId other) throws InterruptedException;
+
+    /** Under the same conditions as {@link #cut}. */
+    List<String> delay(NodeId one, NodeId other, Duration by) throws InterruptedException;
+
+    /**
+     * Undoes every fault of the node. Other nodes stay isolated from it.
+     *
+     * @param isolated the nodes that are isolated now, which may include this one
+     */
+    List<String> rejoin(NodeId node, Set<NodeId> isolated);
+
+    /** Why this runtime lacks the capability for a node that has peers, and what to try instead, in whole sentences. */
+    String refusal(NodeId node, LinkFault fault);
+}

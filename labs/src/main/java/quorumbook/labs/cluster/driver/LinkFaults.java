@@ -1,0 +1,113 @@
+package quorumbook.labs.cluster.driver;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.text.Texts;
+
+/** Remembers which nodes are isolated and which links are cut or slow, and refuses a fault that does not fit with that. */
+final class LinkFaults {
+    private final ClusterDriver driver;
+    /** Read from any thread. */
+    private final Set<NodeId> isolated = ConcurrentHashMap.newKeySet();
+    /** By the two ends of the link. Guarded by the cluster's lock. */
+    private final Map<Set<NodeId>, LinkFault> faulty = new HashMap<>();
+
+    LinkFaults(ClusterDriver driver) {
+        this.driver = driver;
+    }
+
+    @FunctionalInterface
+    private interface Injection {
+        List<String> inject() throws InterruptedException;
+    }
+
+    /** The condition that the driver reports, with isolation added. */
+    Condition condition(NodeId node, Condition reported) {
+        return reported == Condition.RUNNING && isolated.contains(node) ? Condition.ISOLATED : reported;
+    }
+
+    void mustBePossible(LinkFault fault, NodeId... nodes) {
+        for (NodeId node : nodes) {
+            driver.spec().node(node);
+            if (!fault.isPossible(node, driver.capabilities())) {
+                throw new ClusterException(
+                        hasPeers(node)
+                                ? driver.links().refusal(node, fault)
+                                : Texts.of("Cannot cut off {0}: it has no peers.", node));
+            }
+        }
+    }
+
+    private boolean hasPeers(NodeId node) {
+        boolean isZooKeeper = node.kind() == NodeId.Kind.ZK;
+        return driver.spec().nodes().stream()
+                .map(NodeSpec::id)
+                .anyMatch(other -> !other.equals(node) && (other.kind() == NodeId.Kind.ZK) == isZooKeeper);
+    }
+
+    List<String> isolate(NodeId node) throws InterruptedException {
+        mustNotBeIsolated(node);
+        // First, because a cluster must not be taken for intact after an isolation that failed half-way.
+        isolated.add(node);
+        return driver.links().isolate(node);
+    }
+
+    List<String> cut(NodeId one, NodeId other) throws InterruptedException {
+        return inject(LinkFault.CUT, one, other, () -> driver.links().cut(one, other));
+    }
+
+    List<String> delay(NodeId one, NodeId other, Duration by) throws InterruptedException {
+        return inject(LinkFault.DELAY, one, other, () -> driver.links().delay(one, other, by));
+    }
+
+    private List<String> inject(LinkFault fault, NodeId one, NodeId other, Injection injection)
+            throws InterruptedException {
+        if (one.equals(other)) {
+            throw new ClusterException(Texts.of("{0} has no link to {1}.", one, other));
+        }
+        mustNotBeIsolated(one);
+        mustNotBeIsolated(other);
+        Set<NodeId> link = Set.of(one, other);
+        LinkFault earlier = faulty.putIfAbsent(link, fault);
+        if (earlier != null) {
+            throw new ClusterException(
+                    earlier == LinkFault.CUT
+                            ? Texts.of(
+                                    "The link between {0} and {1} is cut already; /rejoin {2} heals it.",
+                                    one, other, one)
+                            : Texts.of(
+                                    "The link between {0} and {1} is slow already; /rejoin {2} heals it.",
+                                    one, other, one));
+        }
+        try {
+            return injection.inject();
+        } catch (RuntimeException e) {
+            faulty.remove(link);
+            throw e;
+        }
+    }
+
+    List<String> rejoin(NodeId node) {
+        if (!isolated.contains(node) && faulty.keySet().stream().noneMatch(link -> link.contains(node))) {
+            throw new ClusterException(Texts.of("{0} is not isolated, and no link of it is cut or slow.", node));
+        }
+        List<String> evidence = driver.links().rejoin(node, Set.copyOf(isolated));
+        isolated.remove(node);
+        faulty.keySet().removeIf(link -> link.contains(node));
+        return evidence;
+    }
+
+    private void mustNotBeIsolated(NodeId node) {
+        if (isolated.contains(node)) {
+            throw new ClusterException(Texts.of("{0} is isolated already; /rejoin {1} heals it.", node, node));
+        }
+    }
+}

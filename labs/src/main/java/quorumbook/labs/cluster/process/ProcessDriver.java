@@ -1,0 +1,112 @@
+package quorumbook.labs.cluster.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import quorumbook.labs.cluster.Capability;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.config.Address;
+import quorumbook.labs.cluster.driver.ClusterDriver;
+import quorumbook.labs.cluster.driver.FileDriver;
+import quorumbook.labs.cluster.driver.LinkDriver;
+
+/** Runs a cluster's servers as child processes. */
+record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) implements ClusterDriver {
+    @Override
+    public String runtime() {
+        return ProcessBackend.NAME;
+    }
+
+    @Override
+    public ClusterSpec spec() {
+        return resources.spec();
+    }
+
+    @Override
+    public Condition condition(NodeId id) {
+        return resources.node(id).condition();
+    }
+
+    @Override
+    public Endpoint client(NodeId id) {
+        Address address = resources.node(id).ports().address();
+        return id.kind() == NodeId.Kind.CONTROLLER ? address.votes() : address.client();
+    }
+
+    @Override
+    public List<String> start(NodeId id) throws IOException, InterruptedException {
+        Node node = resources.node(id);
+        resources.takeOver(node);
+        List<String> evidence = node.start(resources.command(node));
+        if (isClosed()) {
+            // close() did not wait for us, and has ended all that ran when it looked.
+            node.end();
+        }
+        return evidence;
+    }
+
+    @Override
+    public List<String> stop(NodeId id) throws InterruptedException {
+        return resources.node(id).stop();
+    }
+
+    @Override
+    public List<String> kill(NodeId id) throws InterruptedException {
+        return resources.node(id).kill();
+    }
+
+    @Override
+    public List<String> pause(NodeId id) throws InterruptedException {
+        return resources.node(id).pause();
+    }
+
+    @Override
+    public List<String> resume(NodeId id) throws InterruptedException {
+        return resources.node(id).resume();
+    }
+
+    @Override
+    public List<String> serverLog(NodeId id, int lines) throws IOException {
+        return resources.node(id).serverLog(lines);
+    }
+
+    @Override
+    public FileDriver files(NodeId id) {
+        return new ProcessFiles(resources, resources.node(id));
+    }
+
+    @Override
+    public LinkDriver links() {
+        return new ProcessLinks(spec(), resources.links());
+    }
+
+    @Override
+    public Path copyFolder() {
+        return resources.copyFolder();
+    }
+
+    @Override
+    public Optional<NodeId> nodeWithTakenPort() {
+        return resources.nodes().stream()
+                .filter(Node::foundPortTaken)
+                .map(Node::id)
+                .findFirst();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return resources.isCleared();
+    }
+
+    @Override
+    public void close() {
+        resources.clear();
+        // Only now: a JVM that is shutting down must also wait for a cluster that is half closed.
+        OpenClusters.remove(this);
+    }
+}

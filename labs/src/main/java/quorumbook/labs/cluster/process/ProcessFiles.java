@@ -1,0 +1,125 @@
+package quorumbook.labs.cluster.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import quorumbook.labs.cluster.DataSum;
+import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.cluster.driver.FileDriver;
+
+/** A server's files on this machine. A copy is a folder, with one numbered subfolder for each folder that the server writes. */
+record ProcessFiles(ProcessResources resources, Node node) implements FileDriver {
+    @Override
+    public NodeFiles original() {
+        return resources.files(node);
+    }
+
+    @Override
+    public String configuration() throws IOException {
+        return resources.configuration(node);
+    }
+
+    @Override
+    public void configure(String text) throws IOException {
+        Files.writeString(resources.configurationFile(node), text);
+    }
+
+    @Override
+    public Optional<byte[]> read(String path) throws IOException {
+        Path file = inDataFolder(path);
+        return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+    }
+
+    @Override
+    public Map<String, Long> list(String folder) throws IOException {
+        Path root = inDataFolder(folder);
+        Map<String, Long> sizes = new HashMap<>();
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (!file.equals(root)) {
+                    sizes.put(root.relativize(file).toString().replace(File.separatorChar, '/'), attributes.size());
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            /** The folder may be missing, and a running server deletes files. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) {
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return sizes;
+    }
+
+    @Override
+    public OptionalLong size(String path) {
+        try {
+            return OptionalLong.of(Files.size(inDataFolder(path)));
+        } catch (IOException missing) {
+            return OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public void write(String path, byte[] content) throws IOException {
+        Files.write(inDataFolder(path), content);
+    }
+
+    private Path inDataFolder(String path) {
+        return node.disk().data().resolve(path).normalize();
+    }
+
+    @Override
+    public List<String> wipe() throws IOException {
+        NodeFiles files = original();
+        node.disk().wipe();
+        node.disk().lay(files);
+        return List.of(node.disk().emptiness(files));
+    }
+
+    @Override
+    public void copyTo(Path copy) throws IOException {
+        int part = 0;
+        for (Path written : node.disk().written()) {
+            Path target = Files.createDirectories(copy.resolve(String.valueOf(part++)));
+            if (Files.exists(written)) {
+                Folders.copy(written, target);
+            }
+        }
+    }
+
+    @Override
+    public void restoreFrom(Path copy) throws IOException {
+        node.disk().wipe();
+        int part = 0;
+        for (Path written : node.disk().written()) {
+            Folders.copy(copy.resolve(String.valueOf(part++)), written);
+        }
+    }
+
+    @Override
+    public DataSum sum() throws IOException {
+        DataSum sum = DataSum.ofNothing();
+        int part = 0;
+        for (Path written : node.disk().written()) {
+            sum = sum.and(String.valueOf(part++), DataSum.of(written));
+        }
+        return sum;
+    }
+
+    @Override
+    public DataSum sumOf(Path copy) throws IOException {
+        return DataSum.of(copy);
+    }
+}

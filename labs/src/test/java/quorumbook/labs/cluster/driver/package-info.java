@@ -1,0 +1,4 @@
+@NullMarked
+package quorumbook.labs.cluster.driver;
+
+import org.jspecify.annotations.NullMarked;
