@@ -47,16 +47,16 @@ public final class BrokerRecovery {
     }
 
     /** Once the attempt is over and the learner's clients are closed; closes ours too. Epochs go on from where they are. */
-    public ResetResult mend() throws InterruptedException {
+    public ResetResult recover() throws InterruptedException {
         // The attempt's watches end with its clients, and its history with them.
         bench.close();
         try (Bench own = new Bench(cluster, bench.given(), bench.clock())) {
-            Optional<String> scar = ReuseBlockers.beyondEndedBrokers(bench);
-            if (scar.isEmpty()) {
-                scar = tree(own).blockerSince(before, runningBrokers());
+            Optional<String> blocker = ReuseBlockers.beyondEndedBrokers(bench);
+            if (blocker.isEmpty()) {
+                blocker = tree(own).blockerSince(before, runningBrokers());
             }
-            return scar.isPresent()
-                    ? new ResetResult.NotReusable(scar.get())
+            return blocker.isPresent()
+                    ? new ResetResult.NotReusable(blocker.get())
                     : new ResetResult.Clean(startAndEmpty(own));
         } catch (NotEmptyException | ClusterException | KeeperException e) {
             return new ResetResult.NotReusable(String.valueOf(e.getMessage()));

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 
 /**
  * Empties the cluster of a finished attempt in a twentieth of the time that a new one takes. Whatever cannot be undone or
- * proved to be undone makes the cluster scarred: a new attempt never begins in the leftovers of an old one.
+ * proved to be undone makes the cluster not reusable: a new attempt never begins in the leftovers of an old one.
  */
 public final class Reset {
     private Reset() {}
@@ -19,9 +19,9 @@ public final class Reset {
     /** Cleans up after the attempt of that bench. Close the learner's sessions and clients first: they might write on. */
     public static ResetResult clean(Bench bench) throws InterruptedException {
         bench.stopBackground();
-        Optional<String> scar = scar(bench);
-        if (scar.isPresent()) {
-            return new ResetResult.NotReusable(scar.get());
+        Optional<String> blocker = blocker(bench);
+        if (blocker.isPresent()) {
+            return new ResetResult.NotReusable(blocker.get());
         }
         try {
             List<String> evidence = new ArrayList<>();
@@ -44,18 +44,18 @@ public final class Reset {
 
     /** Lets new brokers practise for their first cleaning while the attempt goes on. Changes nothing, and does not wait. */
     public static void rehearse(Bench bench) {
-        if (!bench.cluster().bootstrapServers().isEmpty() && scar(bench).isEmpty()) {
+        if (!bench.cluster().bootstrapServers().isEmpty() && blocker(bench).isEmpty()) {
             KafkaCleaner.rehearse(bench.admin(), bench.cluster());
         }
     }
 
     /** Why the cluster cannot be cleaned any more, if that is known already: a clause without full stop. */
-    public static Optional<String> scar(Bench bench) {
+    public static Optional<String> blocker(Bench bench) {
         return ReuseBlockers.first(bench);
     }
 
     /** Why no cluster of that shape can be cleaned, if so: every attempt gets a new one. A clause without full stop. */
-    public static Optional<String> scar(ClusterSpec shape) {
+    public static Optional<String> blocker(ClusterSpec shape) {
         return ReuseBlockers.inborn(shape);
     }
 

@@ -40,7 +40,7 @@ class KafkaZnodesTest {
 
     @Test
     void anElectionAfterADeathLeavesNoScar() {
-        assertThat(scar()).isEmpty();
+        assertThat(blocker()).isEmpty();
         assertThat(now().topics()).containsExactly("trades");
     }
 
@@ -48,94 +48,94 @@ class KafkaZnodesTest {
     void aZnodeThatCameIsAScar() {
         put(new Znode("/migration", "", 70, 70, 70, 0, 0, 0, 0));
 
-        assertThat(scar()).contains("/migration was changed");
+        assertThat(blocker()).contains("/migration was changed");
     }
 
     @Test
     void aZnodeThatWentIsAScar() {
         znodes.remove("/feature");
 
-        assertThat(scar()).contains("/feature was changed");
+        assertThat(blocker()).contains("/feature was changed");
     }
 
     @Test
     void aZnodeThatWasSetToWhatItHeldIsAScar() {
         put(new Znode("/feature", "", 1, 70, 1, 1, 0, 0, 0));
 
-        assertThat(scar()).contains("/feature was changed");
+        assertThat(blocker()).contains("/feature was changed");
     }
 
     @Test
     void aChildThatCameAndWentIsAScar() {
         put(new Znode("/config/changes", "", 1, 1, 71, 0, 2, 0, 0));
 
-        assertThat(scar()).contains("/config/changes was changed");
+        assertThat(blocker()).contains("/config/changes was changed");
     }
 
     @Test
     void otherRightsAreAScarEvenWhereChildrenMayChange() {
         put(new Znode("/", "", 1, 1, 60, 0, 2, 1, 0));
 
-        assertThat(scar()).contains("/ was changed");
+        assertThat(blocker()).contains("/ was changed");
     }
 
     @Test
     void aCopyIsAScarEvenWhereDataMayChange() {
         put(new Znode("/controller_epoch", "2", 55, 60, 55, 2, 0, 0, 0));
 
-        assertThat(scar()).contains("/controller_epoch was changed");
+        assertThat(blocker()).contains("/controller_epoch was changed");
     }
 
     @Test
     void aDeadBrokerThatIsStillRegisteredIsAScar() {
         put(ephemeral("/brokers/ids/2", 11, SECOND));
 
-        assertThat(scar()).contains("those who are registered are not the brokers that run");
+        assertThat(blocker()).contains("those who are registered are not the brokers that run");
     }
 
     @Test
     void aRegistrationWithoutASessionIsAScar() {
         put(ephemeral("/brokers/ids/1", 70, 0));
 
-        assertThat(scar()).contains("/brokers/ids/1 is not as its broker wrote it");
+        assertThat(blocker()).contains("/brokers/ids/1 is not as its broker wrote it");
     }
 
     @Test
     void aControllerThatWasSetIsAScar() {
         put(new Znode("/controller", "", 60, 70, 60, 1, 0, 0, FIRST));
 
-        assertThat(scar()).contains("/controller is not as a broker wrote it");
+        assertThat(blocker()).contains("/controller is not as a broker wrote it");
     }
 
     @Test
     void aControllerThatIsNoBrokerIsAScar() {
         put(ephemeral("/controller", 60, 999));
 
-        assertThat(scar()).contains("/controller is not as a broker wrote it");
+        assertThat(blocker()).contains("/controller is not as a broker wrote it");
     }
 
     @Test
     void noControllerIsAScar() {
         znodes.remove("/controller");
 
-        assertThat(scar()).contains("there is no controller");
+        assertThat(blocker()).contains("there is no controller");
     }
 
     @Test
     void anEpochThatWasSetBeforeTheElectionIsAScar() {
         put(epoch("2147483647", 3, 60));
 
-        assertThat(scar()).contains("/controller_epoch was set");
+        assertThat(blocker()).contains("/controller_epoch was set");
     }
 
     @Test
     void anEpochThatWasSetAfterTheElectionIsAScar() {
         put(epoch("3", 3, 70));
 
-        assertThat(scar()).contains("/controller_epoch was set");
+        assertThat(blocker()).contains("/controller_epoch was set");
     }
 
-    private Optional<String> scar() {
+    private Optional<String> blocker() {
         return now().blockerSince(before, Set.of(1));
     }
 

@@ -85,7 +85,7 @@ public final class SessionHost implements AutoCloseable {
 
     void afterCheck() {
         if (keepsSpare) {
-            clusters.ifPresent(Clusters::spareIfScarred);
+            clusters.ifPresent(Clusters::spareIfNotReusable);
         }
     }
 

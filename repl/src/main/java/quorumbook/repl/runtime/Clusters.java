@@ -75,10 +75,10 @@ public final class Clusters implements AutoCloseable {
                 last = Optional.empty();
                 return remembered(Attempt.begin(lab, before, seed));
             }
-            LOG.warn("another cluster is taken, since the old one is scarred: {}", result);
+            LOG.warn("another cluster is taken, since the old one is not reusable: {}", result);
         }
         Attempt attempt = beginFresh(lab, seed, progress);
-        if (looksAhead && (fits || isScarred(attempt))) {
+        if (looksAhead && (fits || isNotReusable(attempt))) {
             recovery = BrokerRecovery.from(attempt.bench());
             spareFor(attempt);
         }
@@ -118,7 +118,7 @@ public final class Clusters implements AutoCloseable {
         recovery = Optional.empty();
     }
 
-    /** A ready cluster of that shape that nobody has used, or that was mended since. */
+    /** A ready cluster of that shape that nobody has used, or that was recovered since. */
     public synchronized Live fresh(ClusterSpec shape, Progress progress) {
         if (ended) {
             drop();
@@ -127,7 +127,7 @@ public final class Clusters implements AutoCloseable {
         try {
             Optional<Cluster> ready = spare.take(shape, progress);
             if (ready.isPresent()) {
-                recovery.ifPresentOrElse(this::mendMeanwhile, this::dropMeanwhile);
+                recovery.ifPresentOrElse(this::recoverMeanwhile, this::dropMeanwhile);
                 watch(ready.get());
             } else {
                 drop();
@@ -155,21 +155,21 @@ public final class Clusters implements AutoCloseable {
      * Brings up another cluster in the background if the one in use cannot be cleaned as it is now, so that the next attempt
      * at the same exercise need not wait for it. Takes a second cluster's memory: for a person who tries again and again.
      */
-    public synchronized void spareIfScarred() {
-        last.filter(Clusters::isScarred).ifPresent(this::spareFor);
+    public synchronized void spareIfNotReusable() {
+        last.filter(Clusters::isNotReusable).ifPresent(this::spareFor);
     }
 
     /**
      * For a grader, which does not pause between attempts. While this is on, a spare is brought up as soon as an attempt has
      * begun that is likely to spoil its servers: every attempt on that shape does, or the one before did. The spare is kept until
-     * it is needed, and servers that can be mended become the next one.
+     * it is needed, and servers that can be recovered become the next one.
      */
     public synchronized void lookAhead(boolean on) {
         looksAhead = on;
     }
 
-    private static boolean isScarred(Attempt attempt) {
-        return Reset.scar(attempt.bench()).isPresent();
+    private static boolean isNotReusable(Attempt attempt) {
+        return Reset.blocker(attempt.bench()).isPresent();
     }
 
     private void spareFor(Attempt attempt) {
@@ -219,14 +219,14 @@ public final class Clusters implements AutoCloseable {
     }
 
     /** Gives the cluster in use to the spare. */
-    private void mendMeanwhile(BrokerRecovery how) {
+    private void recoverMeanwhile(BrokerRecovery how) {
         Lab lab = last.orElseThrow().lab();
-        Live spoilt = live.orElseThrow();
+        Live used = live.orElseThrow();
         last = Optional.empty();
         live = Optional.empty();
         recovery = Optional.empty();
-        spoilt.watch().close();
-        spare.mend(spoilt.cluster(), how, cluster -> warm(lab, cluster));
+        used.watch().close();
+        spare.recover(used.cluster(), how, cluster -> warm(lab, cluster));
     }
 
     /** Ends it for whoever has another one already, and need not wait until servers and clients have ended. */

@@ -24,7 +24,7 @@ import quorumbook.labs.reset.BrokerRecovery;
 import quorumbook.labs.reset.ResetResult;
 
 /**
- * A second cluster, brought up or mended in the background while the first one is in use and can be of no use for another
+ * A second cluster, brought up or recovered in the background while the first one is in use and can be of no use for another
  * attempt. At most one at a time; it belongs to whoever takes it. Guarded by itself.
  */
 final class Spare implements AutoCloseable {
@@ -71,13 +71,13 @@ final class Spare implements AutoCloseable {
     }
 
     /** Begins to make one of a cluster that was used, which is ours from now on. If that fails a new one takes its place. */
-    synchronized void mend(Cluster spoilt, BrokerRecovery recovery, Warming warming) {
+    synchronized void recover(Cluster used, BrokerRecovery recovery, Warming warming) {
         close();
-        make(spoilt.spec(), () -> {
+        make(used.spec(), () -> {
             try {
-                return warmed(spoilt, cluster -> {
-                    if (recovery.mend() instanceof ResetResult.NotReusable scarred) {
-                        throw new ClusterException(scarred.why());
+                return warmed(used, cluster -> {
+                    if (recovery.recover() instanceof ResetResult.NotReusable refused) {
+                        throw new ClusterException(refused.why());
                     }
                     warming.warm(cluster);
                 });
@@ -85,8 +85,8 @@ final class Spare implements AutoCloseable {
                 if (e instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                LOG.warn("a new spare is started, since the old cluster is not mended: {}", e.toString());
-                return brandNew(spoilt.spec(), warming);
+                LOG.warn("a new spare is started, since the old cluster is not recovered: {}", e.toString());
+                return brandNew(used.spec(), warming);
             }
         });
     }

@@ -81,13 +81,13 @@ class BrokerRecoveryIT {
         BrokerRecovery recovery = BrokerRecovery.from(attempt.bench()).orElseThrow();
         set(attempt, ConfigResource.Type.BROKER_LOGGER, "kafka.server.KafkaApis", "DEBUG");
 
-        assertThat(recovery.mend())
+        assertThat(recovery.recover())
                 .isEqualTo(new ResetResult.NotReusable("logger kafka.server.KafkaApis is at level DEBUG"));
 
         attempt.done(attempt.cluster().pause(NodeId.kafka(1)));
         attempt.done(attempt.cluster().resume(NodeId.kafka(1)));
 
-        assertThat(recovery.mend()).isEqualTo(new ResetResult.NotReusable("kafka1 was paused"));
+        assertThat(recovery.recover()).isEqualTo(new ResetResult.NotReusable("kafka1 was paused"));
     }
 
     private static boolean isController(Attempt attempt, int broker) throws Exception {

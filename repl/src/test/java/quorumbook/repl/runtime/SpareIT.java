@@ -58,7 +58,7 @@ class SpareIT {
     void theNextAttemptIsOnTheSpareOnceServersAreSpoilt() throws Exception {
         Cluster spoilt = spoil();
 
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
         Attempt next = clusters.begin(lab, 2, Progress.silent());
 
@@ -102,7 +102,7 @@ class SpareIT {
     void unharmedServersNeedNoSpare() throws Exception {
         clusters.begin(lab, 1, Progress.silent());
 
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
 
         assertThat(clusterFolders()).isEqualTo(1);
     }
@@ -113,7 +113,7 @@ class SpareIT {
         attempt.done(attempt.cluster().kill(SERVER));
         attempt.done(attempt.cluster().start(SERVER));
 
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
         Attempt next = clusters.begin(lab, 2, Progress.silent());
 
         assertThat(next.cluster()).isSameAs(attempt.cluster());
@@ -125,7 +125,7 @@ class SpareIT {
     @Test
     void aSpareIsTakenAlthoughTheServerRunsAgain() throws Exception {
         Cluster down = spoil();
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
         down.start(SERVER);
 
@@ -151,7 +151,7 @@ class SpareIT {
     @Test
     void aSpareThatDiedIsNotUsed() throws Exception {
         spoil();
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
         for (ProcessHandle server : servers()) {
             server.destroyForcibly();
@@ -192,7 +192,7 @@ class SpareIT {
     @Test
     void aSpareThatIsOnlyBeingStartedGoesWithTheProgram() throws Exception {
         spoil();
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
 
         program.close();
 

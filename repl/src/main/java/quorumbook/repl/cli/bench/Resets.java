@@ -75,7 +75,7 @@ final class Resets implements Contest {
 
     @Override
     public Optional<String> hindrance() {
-        return Reset.scar(lab.cluster()).map(why -> "every attempt gets a new cluster, since " + why);
+        return Reset.blocker(lab.cluster()).map(why -> "every attempt gets a new cluster, since " + why);
     }
 
     @Override

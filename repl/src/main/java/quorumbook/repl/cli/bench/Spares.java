@@ -48,7 +48,7 @@ final class Spares implements Contest {
     public Map<String, Double> ours(Set<String> wanted) throws Exception {
         Attempt spoilt = clusters.begin(lab, ++seed, Progress.silent());
         spoilt.done(spoilt.cluster().kill(spoilt.cluster().spec().nodes().get(0).id()));
-        clusters.spareIfScarred();
+        clusters.spareIfNotReusable();
         if (!Eventually.holds(PATIENCE, clusters::hasSpare)) {
             throw new ClusterException(
                     "no spare was made within " + PATIENCE.toSeconds() + " s: is there memory for a second cluster?");

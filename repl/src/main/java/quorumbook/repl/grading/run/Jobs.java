@@ -39,7 +39,7 @@ public record Jobs(int all, boolean haveSpares) {
 
     /** Whether every submission on that shape does, and the next one needs servers that run. */
     public static boolean spoilsServers(ClusterSpec shape) {
-        return Reset.scar(shape).isPresent() && shape.initially() == Initially.RUNNING;
+        return Reset.blocker(shape).isPresent() && shape.initially() == Initially.RUNNING;
     }
 
     /** One for each processor, as far as the memory goes. */
