@@ -15,6 +15,19 @@ final class FenceWords {
 
     private FenceWords() {}
 
+    static boolean isQuestion(Manuscript.Fence fence) {
+        return fence.info().matches("quiz(\\s.*)?");
+    }
+
+    static boolean isAnswerNote(Manuscript.Fence fence) {
+        return fence.info().matches("compare(\\s.*)?");
+    }
+
+    /** What follows the first word, such as a question's id. */
+    static String name(Manuscript.Fence fence) {
+        return fence.info().replaceFirst("\\S+\\s*", "");
+    }
+
     /** The block that the piece is; empty if it is only shown, or if it is not understood. */
     static Optional<Block> block(Manuscript.Piece piece) {
         return piece instanceof Manuscript.Fence fence ? block(fence) : Optional.empty();
@@ -37,6 +50,8 @@ final class FenceWords {
     static boolean isUnderstood(Manuscript.Fence fence) {
         return fence.info().isEmpty()
                 || SHOWN.contains(fence.info())
+                || isQuestion(fence)
+                || isAnswerNote(fence)
                 || block(fence).isPresent();
     }
 
@@ -66,6 +81,8 @@ final class FenceWords {
         }
         forms.add("predict <id>");
         forms.add("check <id>");
+        forms.add("quiz <id>");
+        forms.add("compare <answer>");
         forms.addAll(SHOWN);
         return List.copyOf(forms);
     }

@@ -13,8 +13,16 @@ import java.util.regex.Pattern;
  * One lesson as written: what is read, typed, predicted and hinted. What is checked is not said here; the checks say it.
  *
  * @param source the file it was read from
+ * @param questions for {@code /quiz}; like the notes for {@code /compare}, they are not among the blocks that are read
  */
-public record Lesson(LessonId id, String title, List<Block> blocks, Path source, Optional<Servers> cluster) {
+public record Lesson(
+        LessonId id,
+        String title,
+        List<Block> blocks,
+        Path source,
+        Optional<Servers> cluster,
+        List<Question> questions,
+        List<AnswerNote> answerNotes) {
 
     /** The cluster that a lesson without an exercise names in its front matter. */
     public record Servers(boolean kafka, int count) {
@@ -34,8 +42,14 @@ public record Lesson(LessonId id, String title, List<Block> blocks, Path source,
         this(id, title, blocks, source, Optional.empty());
     }
 
+    public Lesson(LessonId id, String title, List<Block> blocks, Path source, Optional<Servers> cluster) {
+        this(id, title, blocks, source, cluster, List.of(), List.of());
+    }
+
     public Lesson {
         blocks = List.copyOf(blocks);
+        questions = List.copyOf(questions);
+        answerNotes = List.copyOf(answerNotes);
     }
 
     /** The lesson as this attempt sees it: {@code ${app}} becomes the value given for {@code app}; others stay. */
@@ -48,7 +62,9 @@ public record Lesson(LessonId id, String title, List<Block> blocks, Path source,
                 title,
                 blocks.stream().map(block -> block.filledWith(values)).toList(),
                 source,
-                cluster);
+                cluster,
+                questions,
+                answerNotes);
     }
 
     /** The ladder of hints for a check, lowest rung first; empty if the lesson has none for it. */

@@ -66,6 +66,30 @@ final class LessonLint {
                     near.isEmpty() ? "one of: " + String.join(", ", FenceWords.FORMS) : String.join(" or ", near));
         }
         FenceWords.block(fence).ifPresent(this::checkBlock);
+        if (FenceWords.isQuestion(fence)) {
+            checkQuestion(fence);
+        } else if (FenceWords.isAnswerNote(fence)) {
+            checkAnswerNote(fence);
+        }
+    }
+
+    private void checkQuestion(Manuscript.Fence fence) {
+        QuestionParser.Result parsed = QuestionParser.parse(file, fence);
+        problems.addAll(parsed.problems());
+        parsed.question().ifPresent(question -> {
+            checkId(question.id(), "quiz", question.line());
+            problems.addAll(QuestionLint.of(file, question));
+        });
+    }
+
+    private void checkAnswerNote(Manuscript.Fence fence) {
+        if (FenceWords.name(fence).isEmpty() || fence.text().isBlank()) {
+            error(
+                    fence.line(),
+                    "a compare block needs the name of a right answer, and a sentence",
+                    "```compare answer-by-code, and below it when to choose that answer");
+        }
+        checkUnique(FenceWords.name(fence), "compare", fence.line());
     }
 
     private void checkBlock(Block block) {
@@ -97,11 +121,15 @@ final class LessonLint {
                     "'" + id + "' is no " + kind + "'s id",
                     "lower case letters, digits and single '-', as in tree-is-built");
         }
+        checkUnique(id, kind, line);
+    }
+
+    private void checkUnique(String id, String kind, int line) {
         if (!ids.add(kind + " " + id)) {
             error(
                     line,
                     "there are two blocks '" + kind + " " + id + "' in this lesson",
-                    "one block an id; join their paragraphs");
+                    kind.equals("quiz") ? "another id for one of them" : "one block an id; join their paragraphs");
         }
     }
 

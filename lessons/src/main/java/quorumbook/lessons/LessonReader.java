@@ -10,7 +10,8 @@ import quorumbook.lessons.text.DecodedText;
 
 /**
  * Reads lessons from the folder that holds {@code syllabus.yaml}. A block that the reader does not understand is shown as the
- * author wrote it, so a learner is never stopped by it; the lint stops the author.
+ * author wrote it, so a learner is never stopped by it; the lint stops the author. A broken question is left out, because its text
+ * shows the right option.
  */
 public final class LessonReader {
     private final Path folder;
@@ -29,11 +30,17 @@ public final class LessonReader {
         Manuscript manuscript = Manuscript.of(lines(file(id)));
         List<Block> blocks = new ArrayList<>();
         List<Manuscript.Piece> prose = new ArrayList<>();
+        List<Question> questions = new ArrayList<>();
+        List<AnswerNote> notes = new ArrayList<>();
         for (Manuscript.Piece piece : manuscript.pieces()) {
             Optional<Block> block = FenceWords.block(piece);
             if (block.isPresent()) {
                 endProse(prose, blocks);
                 blocks.add(block.get());
+            } else if (piece instanceof Manuscript.Fence fence && FenceWords.isQuestion(fence)) {
+                QuestionParser.parse(file(id), fence).question().ifPresent(questions::add);
+            } else if (piece instanceof Manuscript.Fence fence && FenceWords.isAnswerNote(fence)) {
+                notes.add(new AnswerNote(FenceWords.name(fence), fence.text().strip(), fence.line()));
             } else {
                 prose.add(piece);
             }
@@ -45,7 +52,9 @@ public final class LessonReader {
                 blocks,
                 file(id),
                 Optional.ofNullable(manuscript.frontMatter().get("cluster"))
-                        .flatMap(entry -> Lesson.Servers.parse(entry.value())));
+                        .flatMap(entry -> Lesson.Servers.parse(entry.value())),
+                questions,
+                notes);
     }
 
     static List<String> lines(Path file) {

@@ -3,6 +3,7 @@ package quorumbook.repl.i18n;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.lessons.AnswerNote;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 
@@ -35,7 +36,13 @@ public final class Paragraphs {
                 replace.apply(lesson.title()),
                 lesson.blocks().stream().map(block -> ofBlock(block, replace)).toList(),
                 lesson.source(),
-                lesson.cluster());
+                lesson.cluster(),
+                lesson.questions().stream()
+                        .map(question -> question.withTexts(text -> ofMarkdown(text, replace)))
+                        .toList(),
+                lesson.answerNotes().stream()
+                        .map(note -> new AnswerNote(note.answer(), ofMarkdown(note.text(), replace), note.line()))
+                        .toList());
     }
 
     private static Block ofBlock(Block block, UnaryOperator<String> replace) {

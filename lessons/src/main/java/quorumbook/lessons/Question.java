@@ -1,0 +1,56 @@
+package quorumbook.lessons;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A multiple-choice question for a learner who has passed the lesson's exercise.
+ *
+ * @param id unique in its lesson; journals and classrooms store it
+ * @param text Markdown, which may contain fenced code
+ * @param options in the author's order, which must be shuffled before it is shown
+ * @param recording the recorded run of the wrong answer that the question is about
+ * @param line where its block begins in the lesson's file
+ */
+public record Question(String id, String text, List<Option> options, Optional<RecordedFailure> recording, int line) {
+    /** The most options that a question may have. */
+    public static final int MAX_OPTIONS = 6;
+
+    /** Text and explanation are one paragraph of Markdown each, without line breaks. */
+    public record Option(String text, boolean isRight, String explanation) {}
+
+    /**
+     * What the question claims about a recording.
+     *
+     * @param answer the name of a file in the exercise's folder {@code wrong}, without {@code .jsh}
+     * @param check the id of a check that fails
+     * @param quote English text that this failure contains
+     */
+    public record RecordedFailure(String answer, String check, String quote) {}
+
+    public Question {
+        options = List.copyOf(options);
+    }
+
+    /** The contents of the fenced blocks in the text. */
+    public List<String> code() {
+        return Manuscript.of(text.lines().toList()).pieces().stream()
+                .filter(Manuscript.Fence.class::isInstance)
+                .map(piece -> ((Manuscript.Fence) piece).text())
+                .toList();
+    }
+
+    /** The same question with each piece of Markdown replaced, as by a translation. */
+    public Question withTexts(UnaryOperator<String> replace) {
+        return new Question(
+                id,
+                replace.apply(text),
+                options.stream()
+                        .map(option -> new Option(
+                                replace.apply(option.text()), option.isRight(), replace.apply(option.explanation())))
+                        .toList(),
+                recording,
+                line);
+    }
+}
