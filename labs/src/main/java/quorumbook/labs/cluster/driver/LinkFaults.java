@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.text.Texts;
@@ -39,14 +40,18 @@ final class LinkFaults {
             driver.spec().node(node);
             if (!fault.isPossible(node, driver.capabilities())) {
                 throw new ClusterException(
-                        hasPeers(node)
+                        mayHavePeers(node)
                                 ? driver.links().refusal(node, fault)
                                 : Texts.of("Cannot cut off {0}: it has no peers.", node));
             }
         }
     }
 
-    private boolean hasPeers(NodeId node) {
+    private boolean mayHavePeers(NodeId node) {
+        if (driver.spec() instanceof HandInstalled) {
+            // The learner's own file names them.
+            return true;
+        }
         boolean isZooKeeper = node.kind() == NodeId.Kind.ZK;
         return driver.spec().nodes().stream()
                 .map(NodeSpec::id)
