@@ -170,12 +170,14 @@
     replicas are in sync.
 
 - terms: [TopicExistsException]
+  messages: ["' already exists."]
   lesson: kafka/topics-and-order
   text: >-
     A topic of that name exists, or is still being deleted. Creating it again changes none of its settings. Use
     `--if-not-exists`, or catch this as the cause of an `ExecutionException`.
 
 - terms: [InvalidReplicationFactorException, default.replication.factor]
+  messages: ["Unable to replicate the partition"]
   lesson: kafka/topics-and-order
   text: >-
     Each replica of a partition needs its own broker, so the replication factor must be between 1 and the number of

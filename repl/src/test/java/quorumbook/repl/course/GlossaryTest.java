@@ -36,6 +36,7 @@ class GlossaryTest {
             what is `max.poll.records`?                                    | CommitFailedException
             org.apache.kafka.common.errors.RecordTooLargeException: 2 MB   | RecordTooLargeException
             Node already exists: /a                                        | NodeExistsException
+            Error while executing topic command : Topic 'a' already exists. | TopicExistsException
             """)
     void aTermIsFoundAsPeopleWriteIt(String query, String first) {
         assertThat(Glossary.search(query))
