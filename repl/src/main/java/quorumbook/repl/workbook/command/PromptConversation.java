@@ -51,9 +51,9 @@ public final class PromptConversation implements Conversation, AutoCloseable {
 
     @Override
     public boolean isUnfinished(String text) {
-        return dispatcher.isUnfinished(commandAfterUnfinished(text).orElse(text))
-                && advice(text).isEmpty()
-                && answer(text).isEmpty();
+        return advice(text).isEmpty()
+                && answer(text).isEmpty()
+                && dispatcher.isUnfinished(commandAfterUnfinished(text).orElse(text));
     }
 
     private Optional<String> commandAfterUnfinished(String text) {
