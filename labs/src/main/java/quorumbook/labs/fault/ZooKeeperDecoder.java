@@ -19,6 +19,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
@@ -33,6 +34,10 @@ final class ZooKeeperDecoder {
     private static final int ERROR = 16;
     private static final int REPLY_BODY = 20;
     private static final int MAX_TEXT = 200;
+
+    /** Room for a dozen children whose names have a UUID. */
+    private static final int MAX_REPLY = 800;
+
     private static final int MAX_SHOWN_DATA = 40;
 
     static final Map<Integer, String> OPERATIONS = Map.ofEntries(
@@ -108,7 +113,7 @@ final class ZooKeeperDecoder {
             }
             return request.operation().equals("multi")
                     ? ofMulti(frame)
-                    : new Reply(true, limited(result(request, frame)));
+                    : new Reply(true, limited(result(request, frame), MAX_REPLY));
         } catch (IOException | IllegalArgumentException e) {
             return new Reply(error == 0, Texts.of("{0} bytes", frame.length));
         }
@@ -127,7 +132,7 @@ final class ZooKeeperDecoder {
     private static String result(ClientRequest request, byte[] frame) throws IOException {
         return switch (request.operation()) {
             case "create" -> name(archive(frame, REPLY_BODY).readString("path"));
-            case "exists" -> "found";
+            case "exists" -> Texts.of("found v{0}", read(new ExistsResponse(), frame, REPLY_BODY).getStat().getVersion());
             case "getChildren" ->
                 new TreeSet<>(read(new GetChildrenResponse(), frame, REPLY_BODY).getChildren()).toString();
             case "getData" -> {
@@ -175,7 +180,11 @@ final class ZooKeeperDecoder {
     }
 
     private static String limited(String text) {
-        return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
+        return limited(text, MAX_TEXT);
+    }
+
+    private static String limited(String text, int length) {
+        return text.length() > length ? text.substring(0, length) + "…" : text;
     }
 
     private static <T extends Record> T read(T record, byte[] frame, int from) throws IOException {

@@ -1,28 +1,32 @@
 package quorumbook.labs.kit;
 
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ClientCall;
 
 /** Chooses which of a worker's calls a history keeps. */
 final class CallLog {
-    private static final int MAX_CALLS = 200;
+    private static final int MAX_CALLS = 150;
+    private static final int MAX_MERGED = 30;
 
     private CallLog() {}
 
-    /** The calls as they were at that moment. Of too many, the reports are left out, similar sends are merged, and the last stay. */
+    /** The calls as they were at that moment. Of too many, the last stay, and the earlier ones are merged with similar ones. */
     static List<Event.ClientCalled> until(Instant end, List<Event.ClientCalled> calls) {
-        List<Event.ClientCalled> kept = calls.stream()
+        List<Event.ClientCalled> all = calls.stream()
                 .filter(each -> !each.at().isAfter(end))
                 .map(each -> each.endedAt().isAfter(end) ? pending(each) : each)
                 .toList();
-        if (kept.size() > MAX_CALLS) {
-            kept = merged(
-                    kept.stream().filter(each -> !each.call().is("report")).toList());
-        }
-        return kept.subList(Math.max(0, kept.size() - MAX_CALLS), kept.size());
+        int earlier = Math.max(0, all.size() - MAX_CALLS);
+        return Stream.concat(
+                        merged(all.subList(0, earlier)).stream().limit(MAX_MERGED),
+                        all.subList(earlier, all.size()).stream())
+                .toList();
     }
 
     private static Event.ClientCalled pending(Event.ClientCalled event) {
@@ -41,16 +45,12 @@ final class CallLog {
                         call.source()));
     }
 
-    private static List<Event.ClientCalled> merged(List<Event.ClientCalled> calls) {
-        List<Event.ClientCalled> merged = new ArrayList<>();
-        for (Event.ClientCalled next : calls) {
-            int last = merged.size() - 1;
-            if (last >= 0 && merged.get(last).call().isSimilarSend(next.call())) {
-                merged.set(last, merged.get(last).followedBy(next));
-            } else {
-                merged.add(next);
-            }
-        }
-        return merged;
+    /** A report gets its line from its own call, so merged ones are of no use. */
+    private static Collection<Event.ClientCalled> merged(List<Event.ClientCalled> calls) {
+        Map<ClientCall.Key, Event.ClientCalled> merged = new LinkedHashMap<>();
+        calls.stream()
+                .filter(each -> !each.call().is("report"))
+                .forEach(each -> merged.merge(each.call().similarity(), each, Event.ClientCalled::followedBy));
+        return merged.values();
     }
 }

@@ -27,6 +27,7 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.probe.GroupProbe;
 import quorumbook.labs.probe.GroupStatus;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.text.Texts;
 
 /** A Kafka consumer group whose members are workers. They call {@code report("processed", value)} for each record. */
 public final class WorkerGroup {
@@ -144,13 +145,19 @@ public final class WorkerGroup {
             throws InterruptedException {
         await(
                 "the committed offset of each partition",
-                Message.of("{0}", offsets),
+                byPartition(offsets),
                 timeout,
-                () -> Message.of(
-                        "{0}",
+                () -> byPartition(
                         Eventually.holds(POLL_INTERVAL, excused::getAsBoolean)
                                 ? offsets
                                 : committed(topic, offsets.size())));
+    }
+
+    /** For a message: the offsets that {@link #committed} returns, each with its partition. */
+    public static String byPartition(List<Long> offsets) {
+        return IntStream.range(0, offsets.size())
+                .mapToObj(partition -> Message.of("{0} (partition {1})", offsets.get(partition), partition))
+                .collect(Texts.joining(", "));
     }
 
     /** The committed offset of each partition, or 0 if it has none. Offsets in an open transaction do not count. */

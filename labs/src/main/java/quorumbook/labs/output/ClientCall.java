@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param operation the method: {@code send}, {@code poll}, {@code commitSync}, {@code consumer.close}, {@code onPartitionsRevoked}
  * @param details its arguments in short; for a poll, the number of records
- * @param times how many calls this stands for, which followed each other from one line
+ * @param times how many calls this stands for, all from one line; the details are those of the first
  * @param micros until it returned, or until its callback ran
  * @param error the exception that it threw or that its callback got; empty unless it failed
  * @param records those that it sent or received, up to 40
@@ -41,13 +41,11 @@ public record ClientCall(
     /** A Kafka record. Its offset is -1 if the broker has not told one. */
     public record Item(String topic, int partition, long offset, String value) {}
 
-    /** Whether both are sends from one line that ended in the same way. */
-    public boolean isSimilarSend(ClientCall other) {
-        return is("send")
-                && other.is("send")
-                && state == other.state
-                && errorType().equals(other.errorType())
-                && source.equals(other.source);
+    /** Equal for calls of one method from one line that ended in the same way. */
+    public record Key(String operation, State state, String errorType, Optional<SourceLine> source) {}
+
+    public Key similarity() {
+        return new Key(operation, state, errorType(), source);
     }
 
     /** One entry for both calls, of which the next began so much later. */

@@ -1,22 +1,17 @@
 package quorumbook.labs.search;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
-import quorumbook.labs.history.Sentence;
 import quorumbook.labs.output.SourceLine;
 
-/** The steps of the case in which a search found a failure: numbered requests with their replies, and what happened between them. */
+/**
+ * The steps of the case in which a search found a failure: numbered requests with their replies, calls of Kafka clients, and what
+ * happened between them. Every view of a failing case reads it from here.
+ */
 public record Counterexample(List<Step> steps) {
-    /** What came earlier than this before the first disturbance is usually the case's set-up. */
-    private static final int MAX_LEAD_IN = 4;
-
     public Counterexample {
         steps = List.copyOf(steps);
     }
@@ -25,6 +20,8 @@ public record Counterexample(List<Step> steps) {
         REQUEST,
         /** A report, a watch event or the end of a call. */
         PROGRAM,
+        /** A call of a Kafka client, or what the client told the program. Its event is an {@link Event.ClientCalled}. */
+        CALL,
         /** Something that the scenario does in every case. */
         SCENARIO,
         DISTURBANCE,
@@ -32,71 +29,81 @@ public record Counterexample(List<Step> steps) {
         GAP
     }
 
-    /** @param number counts the requests; 0 for other steps */
-    public record Step(Kind kind, int number, String worker, String text, String reply, Optional<SourceLine> source) {}
+    /** What a step has to do with the failure. */
+    public enum Role {
+        NONE,
+        /** It is about a value that the failure names, or it is a client's last error. */
+        RELATED,
+        /** It made the state wrong. A case has at most one such step. */
+        CAUSE
+    }
 
-    /** @param failure the indices of the events at which a check failed; empty unless the last of them is in a search's case */
+    /**
+     * @param number counts the requests; 0 for other steps
+     * @param event the one in the history that it shows
+     * @param note what is wrong with the {@link Role#CAUSE}; empty for other steps
+     */
+    public record Step(
+            Kind kind,
+            int number,
+            String worker,
+            String text,
+            String reply,
+            Optional<SourceLine> source,
+            Event event,
+            Instant at,
+            Role role,
+            String note) {
+        static Step of(Kind kind, Event event, String worker, String text) {
+            return new Step(kind, 0, worker, text, "", Optional.empty(), event, event.at(), Role.NONE, "");
+        }
+
+        Step answered(int nth, String answer) {
+            return new Step(kind, nth, worker, text, answer, source, event, at, role, note);
+        }
+
+        Step saying(String other) {
+            return new Step(kind, number, worker, other, reply, source, event, at, role, note);
+        }
+
+        Step from(Optional<SourceLine> line) {
+            return new Step(kind, number, worker, text, reply, line, event, at, role, note);
+        }
+
+        Step at(Instant moment) {
+            return new Step(kind, number, worker, text, reply, source, event, moment, role, note);
+        }
+
+        Step as(Role other, String why) {
+            return new Step(kind, number, worker, text, reply, source, event, at, other, why);
+        }
+    }
+
+    /**
+     * @param history with its diagnostics, from which Kafka's requests get their lines
+     * @param failure the indices of the events at which a check failed; empty unless the last of them is in a search's case
+     */
     public static Optional<Counterexample> at(History history, List<Integer> failure) {
         List<Event> events = history.events();
         int last = failure.stream().filter(index -> index < events.size()).reduce(-1, Math::max);
-        for (int index = last; index >= 0 && !(events.get(index) instanceof Event.Phase); index--) {
+        for (int index = last - 1; index >= 0 && !(events.get(index) instanceof Event.Phase); index--) {
             if (events.get(index) instanceof Event.Searched search && search.endedEarly()) {
-                return Optional.of(new Counterexample(Steps.of(events.subList(index + 1, last + 1))))
+                Event end = events.get(last);
+                ClientCalls calls = new ClientCalls(history, search.at(), end.at());
+                List<Step> steps = Steps.of(events.subList(index + 1, last + 1), calls);
+                return Optional.of(new Counterexample(Findings.addTo(steps, end, calls)))
                         .filter(example -> !example.steps.isEmpty());
             }
         }
         return Optional.empty();
     }
 
-    /** At most so many steps: those nearest to the first two disturbances and to the end. */
+    public Optional<Step> cause() {
+        return steps.stream().filter(step -> step.role() == Role.CAUSE).findFirst();
+    }
+
+    /** At most so many steps, but never without the cause and the last step. */
     public Counterexample shortenedTo(int rows) {
-        List<Integer> anchors = IntStream.concat(
-                        IntStream.range(0, steps.size())
-                                .filter(index -> steps.get(index).kind() == Kind.DISTURBANCE)
-                                .limit(2),
-                        IntStream.of(steps.size() - 1))
-                .boxed()
-                .toList();
-        int from = anchors.size() > 1 && steps.size() > rows ? Math.max(0, anchors.get(0) - MAX_LEAD_IN) : 0;
-        SortedSet<Integer> kept = new TreeSet<>();
-        for (int index : IntStream.range(from, steps.size())
-                .boxed()
-                .sorted(Comparator.comparingInt(index -> anchors.stream()
-                        .mapToInt(anchor -> Math.abs(anchor - index))
-                        .min()
-                        .orElseThrow()))
-                .toList()) {
-            kept.add(index);
-            if (withGaps(kept).size() > rows) {
-                kept.remove(index);
-                break;
-            }
-        }
-        return new Counterexample(withGaps(kept));
-    }
-
-    private List<Step> withGaps(SortedSet<Integer> kept) {
-        List<Step> shown = new ArrayList<>();
-        int next = kept.first();
-        for (int index : kept) {
-            List<Step> skipped = steps.subList(next, index);
-            shown.addAll(skipped.size() < 2 ? skipped : List.of(gap(skipped)));
-            shown.add(steps.get(index));
-            next = index + 1;
-        }
-        return shown;
-    }
-
-    private static Step gap(List<Step> skipped) {
-        long disturbances =
-                skipped.stream().filter(step -> step.kind() == Kind.DISTURBANCE).count();
-        String template = disturbances == 0 ? "({0} more steps)" : "({0} more steps; disturbances among them: {1})";
-        return new Step(
-                Kind.GAP,
-                0,
-                "",
-                Sentence.of(template, skipped.size(), disturbances).toString(),
-                "",
-                Optional.empty());
+        return steps.size() <= rows ? this : new Counterexample(Shortening.of(steps, rows));
     }
 }

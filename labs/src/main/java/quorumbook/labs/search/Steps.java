@@ -1,46 +1,90 @@
 package quorumbook.labs.search;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.text.Texts;
 
 /** Turns the events of a case into the steps of a {@link Counterexample}. */
 public final class Steps {
-    private final List<Step> steps = new ArrayList<>();
-    private int requests;
-
     private Steps() {}
 
+    /** The steps of these events alone, without what the workers' diagnostics add. */
     public static List<Step> of(List<Event> events) {
-        Steps all = new Steps();
+        List<Step> steps = new ArrayList<>();
+        int requests = 0;
         for (Event event : events) {
-            all.addIfOfProgram(event);
-            all.addIfOfLab(event);
+            if (event instanceof Event.Requested request) {
+                steps.add(Step.of(Kind.REQUEST, event, request.worker(), request.describe())
+                        .answered(++requests, request.reply())
+                        .from(request.source()));
+            } else {
+                ofProgram(event).or(() -> ofLab(event)).ifPresent(steps::add);
+            }
         }
-        return all.steps;
+        return steps;
     }
 
-    private void addIfOfProgram(Event event) {
-        if (event instanceof Event.Requested request) {
-            steps.add(new Step(
-                    Kind.REQUEST, ++requests, request.worker(), request.describe(), request.reply(), request.source()));
-        } else if (event instanceof Event.Notified watch) {
-            add(Kind.PROGRAM, watch.worker(), Sentence.of("watch event {0} {1}", watch.type(), watch.path()));
-        } else if (event instanceof Event.Reported report) {
-            add(
-                    Kind.PROGRAM,
+    /** With the calls of Kafka clients between them, in the order of time. */
+    static List<Step> of(List<Event> events, ClientCalls calls) {
+        Deque<Step> waiting = new ArrayDeque<>(
+                CallSteps.of(calls.all(), events.get(events.size() - 1).at()));
+        List<Step> steps = new ArrayList<>();
+        for (Step step : of(events)) {
+            while (!waiting.isEmpty() && !waiting.element().at().isAfter(step.at())) {
+                steps.add(waiting.remove());
+            }
+            steps.add(located(step, calls));
+        }
+        steps.addAll(waiting);
+        return steps;
+    }
+
+    private static Step located(Step step, ClientCalls calls) {
+        if (step.event() instanceof Event.Reported report) {
+            return step.from(calls.sourceOf(report));
+        }
+        if (!(step.event() instanceof Event.Requested request)) {
+            return step;
+        }
+        if (calls.isAutomatic(request)) {
+            return step.saying(Texts.of("auto commit {0}", request.details()));
+        }
+        return calls.senderOf(request)
+                .map(call -> step.saying(nameOf(request, call)).from(call.source()))
+                .orElse(step);
+    }
+
+    private static String nameOf(Event.Requested request, ClientCall sender) {
+        if (sender.is("consumer.close")) {
+            return Texts.of("auto commit in close() {0}", request.details());
+        }
+        return request.operation().equals("commit") ? sender.operation() + " " + request.details() : request.describe();
+    }
+
+    private static Optional<Step> ofProgram(Event event) {
+        if (event instanceof Event.Notified watch) {
+            return step(event, watch.worker(), Sentence.of("watch event {0} {1}", watch.type(), watch.path()));
+        }
+        if (event instanceof Event.Reported report) {
+            return step(
+                    event,
                     report.worker(),
                     Sentence.of(
                             report.value().isEmpty() ? "report(\"{0}\")" : "report(\"{0}\", {1})",
                             report.what(),
                             report.value()));
-        } else if (event instanceof Event.Called call) {
-            add(Kind.PROGRAM, call.worker(), Sentence.of(template(call), call.method(), call.value()));
         }
+        return event instanceof Event.Called call
+                ? step(event, call.worker(), Sentence.of(template(call), call.method(), call.value()))
+                : Optional.empty();
     }
 
     private static String template(Event.Called call) {
@@ -52,13 +96,15 @@ public final class Steps {
         };
     }
 
-    private void addIfOfLab(Event event) {
+    private static Optional<Step> ofLab(Event event) {
         if (event instanceof Event.Intervened lab) {
-            add(lab.cause() == Event.Intervention.SCENARIO ? Kind.SCENARIO : Kind.DISTURBANCE, "", lab.what());
+            Kind kind = lab.cause() == Event.Intervention.SCENARIO ? Kind.SCENARIO : Kind.DISTURBANCE;
+            return Optional.of(Step.of(kind, event, "", lab.what().toString().strip()));
         }
+        return Optional.empty();
     }
 
-    private void add(Kind kind, String worker, Sentence text) {
-        steps.add(new Step(kind, 0, worker, text.toString().strip(), "", Optional.empty()));
+    private static Optional<Step> step(Event event, String worker, Sentence text) {
+        return Optional.of(Step.of(Kind.PROGRAM, event, worker, text.toString().strip()));
     }
 }

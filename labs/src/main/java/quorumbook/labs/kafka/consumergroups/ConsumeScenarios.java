@@ -2,7 +2,10 @@ package quorumbook.labs.kafka.consumergroups;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -17,6 +20,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
+import quorumbook.labs.text.Texts;
 
 /** The scenarios for a group of the learner's consumers that use one rebalance protocol. */
 final class ConsumeScenarios {
@@ -44,6 +48,7 @@ final class ConsumeScenarios {
     private final WorkerGroup group;
     private final List<Worker> members = new ArrayList<>();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> names = new HashMap<>();
     private boolean forbidsRepeats;
 
     ConsumeScenarios(Case run, String protocol) throws Exception {
@@ -214,13 +219,22 @@ final class ConsumeScenarios {
     }
 
     private void awaitReportedPartitions() throws Exception {
-        String assigned = inAnyOrder(
-                group.state().members().stream().map(member -> member.numbers().toString()));
-        group.await(
-                "the last report(\"owns\", …) of each member",
-                assigned,
-                REPORT_TIMEOUT,
-                () -> inAnyOrder(members.stream().map(this::reportedPartitions)));
+        List<Share> assigned = group.state().members().stream()
+                .map(member -> new Share(member.numbers().toString(), nameOf(member)))
+                .toList();
+        String expected = describe(assigned);
+        group.await("the last report(\"owns\", …) of each member", expected, REPORT_TIMEOUT, () -> {
+            List<Share> reports = members.stream()
+                    .map(member -> new Share(reportedPartitions(member), member.name()))
+                    .toList();
+            return partitions(reports).equals(partitions(assigned)) ? expected : describe(reports);
+        });
+    }
+
+    /** The workers join one at a time, so a member that is new to the broker belongs to the latest. Only messages rely on that. */
+    private String nameOf(GroupStatus.Member member) {
+        return names.computeIfAbsent(
+                member.id(), id -> members.get(members.size() - 1).name());
     }
 
     /** The broker does not know the workers' names, so the member is found by the partitions that it has reported. */
@@ -243,7 +257,16 @@ final class ConsumeScenarios {
                 .orElse("no report");
     }
 
-    private static String inAnyOrder(Stream<String> assignments) {
-        return String.join(" and ", assignments.sorted().toList());
+    private record Share(String partitions, String member) {}
+
+    private static List<String> partitions(List<Share> shares) {
+        return shares.stream().map(Share::partitions).sorted().toList();
+    }
+
+    private static String describe(List<Share> shares) {
+        return shares.stream()
+                .sorted(Comparator.comparing(Share::partitions))
+                .map(share -> Message.of("{0} ({1})", share.partitions(), share.member()))
+                .collect(Texts.joining(" and "));
     }
 }

@@ -85,7 +85,7 @@ final class ConvertScenarios {
                 committed -> committed,
                 "it commits within five seconds, also while records keep arriving",
                 "the committed offsets stay at {1}",
-                before);
+                WorkerGroup.byPartition(before));
         return awaitCommitted();
     }
 
@@ -211,7 +211,7 @@ final class ConvertScenarios {
         append();
         run.step(
                 "its replacement starts; the committed offsets are {0}",
-                () -> group.member("replacement").start(convert), group.committed(input, PARTITIONS));
+                () -> group.member("replacement").start(convert), WorkerGroup.byPartition(group.committed(input, PARTITIONS)));
         return awaitCommitted();
     }
 

@@ -10,9 +10,11 @@ import java.util.function.Function;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -134,7 +136,7 @@ public final class Verdicts {
                     || !judged.verdict().equals(all.get(index + 1).verdict())) {
                 FailureDetails details = details(report, judged, FailureDetails.Size.PAGE);
                 reasons(page, advised.apply(judged, details), shown.add(details) ? details : FailureDetails.NONE);
-                show(page, example(report, judged, ExampleText.SCREEN_ROWS));
+                show(page, example(report, judged, ExampleText.PAGE_ROWS));
             }
         }
         return page.page(caseCount(report)).done();
@@ -182,10 +184,10 @@ public final class Verdicts {
     private static void show(Page.Writing page, ExampleText example) {
         for (ExampleText.Line line : example.lines()) {
             page.verbatim(
-                    switch (line.kind()) {
+                    line.role() == Counterexample.Role.CAUSE ? Tone.BAD : switch (line.kind()) {
                         case DISTURBANCE -> Tone.WARNING;
                         case SCENARIO, GAP -> Tone.FAINT;
-                        case REQUEST, PROGRAM -> Tone.PLAIN;
+                        case REQUEST, PROGRAM, CALL -> Tone.PLAIN;
                     },
                     line.text());
         }
@@ -202,8 +204,24 @@ public final class Verdicts {
         page.indented(
                 2,
                 mark(report, judged),
-                Span.plain(Message.of(" {0}  ", claim(report, judged))),
+                Span.plain(Message.of(" {0}  ", heading(report, judged))),
                 Span.faint(judged.check().id()));
+    }
+
+    /** The claim alone would say that the program did the opposite, such as writing a duplicate. */
+    private static String heading(Report report, Judged judged) {
+        String claim = claim(report, judged);
+        return callThatThrew(report, judged)
+                .map(call -> Message.of("{0} threw an exception in the check \"{1}\"", call.method(), claim))
+                .orElse(claim);
+    }
+
+    /** The call whose exception has ended the trial, if that is why the check failed. */
+    public static Optional<Event.Called> callThatThrew(Report report, Judged judged) {
+        return report.evidence(judged).stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> last instanceof Event.Called call && call.end() == Event.CallEnd.THREW)
+                .map(Event.Called.class::cast);
     }
 
     private static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {

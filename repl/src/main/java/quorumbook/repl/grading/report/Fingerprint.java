@@ -27,6 +27,9 @@ record Fingerprint(List<Failed> failed) {
     /** The number that a server appends, to whatever name: {@code n-0000000007}. */
     private static final Pattern SEQUENTIAL = Pattern.compile("\\d{10}");
 
+    /** Whose value it is. Earlier releases did not say that, and their failures are the same mistakes. */
+    private static final Pattern OWNER = Pattern.compile(" \\((?:partition|member) \\d+\\)");
+
     private static final Pattern BROKER = Pattern.compile("\\bkafka\\d+");
     private static final Pattern NUMBER = Pattern.compile("(?<![A-Za-z0-9])[0-9…]+(?:\\.[0-9]+)?");
 
@@ -71,6 +74,7 @@ record Fingerprint(List<Failed> failed) {
 
     private static String steady(String text) {
         String one = BLANKS.matcher(text.strip()).replaceAll(" ");
+        one = OWNER.matcher(one).replaceAll("");
         one = GIVEN_WORDS.matcher(one).replaceAll("•");
         one = GIVEN.matcher(one).replaceAll("-•");
         one = HEXADECIMAL.matcher(one).replaceAll("0x•");

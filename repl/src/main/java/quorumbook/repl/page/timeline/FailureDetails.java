@@ -5,15 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.OutputEntry.Kind;
+import quorumbook.labs.search.Counterexample;
+import quorumbook.repl.i18n.Translator;
 
 /**
- * The exceptions and last printed lines that are shown with a failed check.
+ * What is shown with a failed check: exceptions, where the threads wait, the clients' settings and the last printed lines.
  *
  * @param worker whose log has the most important of them
  */
@@ -22,6 +25,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
 
     /** A NullPointerException says what was null at the end of its message. */
     private static final int MAX_HEADLINE = 160;
+
+    private static final Pattern CUT_OFF = Pattern.compile("(ConnectionLoss|SessionExpired|Interrupt(ed)?)Exception");
 
     /** @param label empty if the row continues the one above */
     public record Row(String label, String text) {}
@@ -54,24 +59,22 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         if (last < history.lastNoted(History.TRIAL).orElse(0)) {
             return NONE;
         }
-        Instant phaseEnd = events.stream()
-                .skip(last + 1L)
-                .filter(Event.Phase.class::isInstance)
-                .map(Event::at)
-                .findFirst()
-                .orElse(Instant.MAX);
+        Instant phaseEnd = phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
+        Instant phaseBegin = phases(events.subList(0, last)).reduce(Instant.MIN, (earlier, later) -> later);
         List<Event.Output> output = history.all(Event.Output.class).stream()
                 .filter(event -> event.at().isBefore(phaseEnd))
                 .toList();
+        ClientDetails clients = new ClientDetails(
+                history,
+                events.get(last),
+                history.all(Event.Diagnostic.class).stream()
+                        .filter(event -> event.at().isAfter(phaseBegin) && event.at().isBefore(phaseEnd))
+                        .toList());
         List<Event.Output> exceptions = exceptions(output, history.part(0, last + 1), size);
-        List<Event.Output> printed = output.stream()
-                .filter(event -> event.entry().kind() == Kind.LINE
-                        && !event.entry().text().isBlank())
-                .toList();
-        printed = printed.subList(Math.max(0, printed.size() - size.lines), printed.size());
-
+        List<Event.Output> printed = lastPrinted(output, size);
         List<Row> rows = new ArrayList<>();
         exceptions.forEach(each -> addException(rows, each, events.get(last), size));
+        addClients(rows, clients, Counterexample.at(history, failure), size);
         addGroup(
                 rows,
                 Message.of("printed"),
@@ -82,17 +85,63 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 rows,
                 Stream.concat(exceptions.stream(), printed.stream())
                         .map(Event.Output::worker)
-                        .findFirst());
+                        .findFirst()
+                        .or(clients::worker));
+    }
+
+    private static Stream<Instant> phases(List<Event> events) {
+        return events.stream().filter(Event.Phase.class::isInstance).map(Event::at);
+    }
+
+    private static List<Event.Output> lastPrinted(List<Event.Output> output, Size size) {
+        List<Event.Output> printed = output.stream()
+                .filter(event -> event.entry().kind() == Kind.LINE
+                        && !event.entry().text().isBlank())
+                .toList();
+        return printed.subList(Math.max(0, printed.size() - size.lines), printed.size());
+    }
+
+    /** An example has the calls among its steps. If one of those is the cause, the threads wait for a good reason. */
+    private static void addClients(List<Row> rows, ClientDetails clients, Optional<Counterexample> example, Size size) {
+        clients.secondsWaited().ifPresent(seconds -> {
+            List<String> threads = example.flatMap(Counterexample::cause).isPresent()
+                    ? List.of()
+                    : first(clients.threads(size.width), size.frames);
+            rows.add(new Row(
+                    Message.of("waited"),
+                    Message.of(threads.isEmpty() ? "{0} s" : "{0} s; then your threads were here:", seconds)));
+            addGroup(rows, "", threads);
+        });
+        addGroup(rows, Message.of("settings"), first(clients.settings(), size.lines + 1));
+        if (example.isEmpty()) {
+            addGroup(
+                    rows,
+                    Message.of("calls"),
+                    first(clients.calls(), size.lines + 1).stream()
+                            .map(text -> OutputText.cut(Translator.current().value(text), MAX_HEADLINE))
+                            .toList());
+        }
+    }
+
+    private static List<String> first(List<String> texts, int count) {
+        return texts.subList(0, Math.min(count, texts.size()));
     }
 
     /** The one that ended a call, and the last one that the program never saw. Without those, the last one that it printed. */
-    private static List<Event.Output> exceptions(List<Event.Output> output, History untilFailure, Size size) {
+    private static List<Event.Output> exceptions(List<Event.Output> all, History untilFailure, Size size) {
+        List<Event.Output> output = all.stream().filter(each -> !isOfAVictim(each, untilFailure)).toList();
         List<Event.Output> unhandled = Stream.concat(
                         last(output, Set.of(Kind.CALL)).filter(thrown -> !returnedSince(thrown, untilFailure)).stream(),
                         last(output, Set.of(Kind.CALLBACK, Kind.THREAD, Kind.TASK)).stream())
                 .limit(size == Size.SCREEN ? 1 : 2)
                 .toList();
         return unhandled.isEmpty() ? last(output, Set.of(Kind.CAUGHT)).stream().toList() : unhandled;
+    }
+
+    /** Whether the lab has killed that worker, and the exception says no more than that its connection or session is gone. */
+    private static boolean isOfAVictim(Event.Output thrown, History history) {
+        return thrown.entry().exception().stream().anyMatch(trace -> CUT_OFF.matcher(trace.headline()).find())
+                && history.all(Event.Gone.class).stream().anyMatch(gone -> gone.client().equals(thrown.worker()));
     }
 
     /** Then the trial has accepted the exception. */
@@ -136,7 +185,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
     }
 
     private static String withWorker(Event.Output event, int width) {
-        return Message.of("{0}: {1}", event.worker(), OutputText.headline(event.entry(), width));
+        return Message.of("{0}: {1}", OutputText.worker(event.worker()), OutputText.headline(event.entry(), width));
     }
 
     private static void addGroup(List<Row> rows, String label, List<String> texts) {

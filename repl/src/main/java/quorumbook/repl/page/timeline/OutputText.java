@@ -3,12 +3,15 @@ package quorumbook.repl.page.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.Columns;
 
 /** The workers' output as lines of text without control characters. */
@@ -17,19 +20,40 @@ public final class OutputText {
 
     private OutputText() {}
 
-    /** The workers that have any output. */
+    /** A worker's name in the learner's language. */
+    public static String worker(String name) {
+        return Translator.current().lookUp(name);
+    }
+
+    /** The workers that have any output or other diagnostics. */
     public static List<String> workers(History history) {
-        return history.all(Event.Output.class).stream()
-                .map(Event.Output::worker)
+        return history.all(Event.Diagnostic.class).stream()
+                .map(Event.Diagnostic::worker)
                 .distinct()
                 .toList();
     }
 
+    /** The worker's output, with the settings and calls of its Kafka clients, and where its threads were at the end. */
     public static List<String> of(History history, String worker) {
-        return history.all(Event.Output.class).stream()
+        return history.all(Event.Diagnostic.class).stream()
                 .filter(event -> event.worker().equals(worker))
-                .flatMap(event -> lines(event.entry()).stream())
+                .flatMap(event -> lines(event, history.given()).stream())
                 .toList();
+    }
+
+    private static List<String> lines(Event.Diagnostic event, Given given) {
+        if (event instanceof Event.Output output) {
+            return lines(output.entry());
+        }
+        Stream<String> facts = Stream.empty();
+        if (event instanceof Event.ClientCreated created) {
+            facts = ClientText.settings(List.of(created), given).stream();
+        } else if (event instanceof Event.ClientCalled called && !called.call().is("report")) {
+            facts = Stream.of(ClientText.call(called.call()));
+        } else if (event instanceof Event.ThreadSeen seen && !seen.thread().frames().isEmpty()) {
+            facts = Stream.of(ClientText.thread(Message.of("a thread at the end"), seen.thread(), Integer.MAX_VALUE));
+        }
+        return facts.map(fact -> Message.of("[{0}]", fact)).toList();
     }
 
     /** That of all workers in the order of time, each line with its worker's name. */

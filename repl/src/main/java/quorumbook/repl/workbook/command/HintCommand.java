@@ -42,9 +42,23 @@ final class HintCommand implements CommandHandler<Workbook> {
         workbook.classroom().progress().hinted(workbook.lesson().id());
         String which = Message.of("hint {0} of {1}, {2}", rung + 1, ladder.size(), check.get());
         return Reply.done(Page.writing()
+                .page(rung == 0 ? aboutAnException(workbook, check.get()) : Page.empty())
                 .line(Span.faint(which))
                 .markdown(ladder.get(rung))
                 .done());
+    }
+
+    /** A lesson's hints are about the check's claim, which a program that threw has not got to. */
+    private static Page aboutAnException(Workbook workbook, String check) {
+        return workbook.session().latestReport().stream()
+                .flatMap(report -> report.judged().stream()
+                        .filter(judged -> judged.check().id().equals(check))
+                        .flatMap(judged -> Verdicts.callThatThrew(report, judged).stream()))
+                .findFirst()
+                .map(call -> Page.of(Span.plain(Message.of(
+                        "Start with the exception that ended {0}: /check details shows its line, the steps before it, and the settings of any Kafka client. The hints below are about the rest of this check.",
+                        call.method()))))
+                .orElse(Page.empty());
     }
 
     private static Optional<String> firstFailed(Report report) {

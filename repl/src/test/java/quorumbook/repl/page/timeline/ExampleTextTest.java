@@ -7,14 +7,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.output.SourceLine;
 
 class ExampleTextTest {
     private static final Instant AT = Instant.EPOCH;
+    private static final Optional<SourceLine> LINE = Optional.of(new SourceLine("work", "lock.jsh", 39, ""));
     private static final Event CRASH =
             new Event.Intervened(AT, Event.Intervention.DISTURBANCE, Sentence.of("{0} crashes", "server 1"));
 
@@ -57,6 +62,45 @@ class ExampleTextTest {
                 .allSatisfy(line -> assertThat(line).hasSizeLessThan(80).doesNotContain("\033"))
                 .contains("  !  ... server 1 crashes")
                 .endsWith("     lookup threw NoNodeException");
+    }
+
+    @Test
+    void shortenedNamesStillDifferAndKeepTheirNumberAndTheirWatch() {
+        for (int seed = 0; seed < 300; seed++) {
+            Random random = new Random(seed);
+            List<String> prefixes = Stream.generate(() -> prefix(random)).distinct().limit(4).toList();
+            int number = random.nextInt(random.nextBoolean() ? 10 : 5_000);
+            String parent = "/locks-4f2a-1-17" + "/deep".repeat(random.nextInt(12));
+            List<Event> steps = prefixes.stream()
+                    .map(prefix -> "%s/%s%010d".formatted(parent, prefix, number))
+                    .<Event>map(path -> new Event.Requested(
+                            AT, "copy " + random.nextInt(2), "exists", path, "", true, true, "found v0", LINE))
+                    .toList();
+
+            List<String> names = example(Event.CaseOutcome.FAILED, steps)
+                    .text()
+                    .lines()
+                    .filter(line -> line.contains("exists"))
+                    .map(line -> line.substring(line.lastIndexOf('/')).replaceFirst("  .*", ""))
+                    .toList();
+
+            assertThat(names)
+                    .as("seed %d", seed)
+                    .hasSize(4)
+                    .doesNotHaveDuplicates()
+                    .allMatch(name -> name.endsWith("%02d +watch".formatted(number)));
+        }
+    }
+
+    /** UUIDs whose groups look like the suffix of a case, and session ids that differ in one digit. */
+    private static String prefix(Random random) {
+        long session = 0x1000a3f2b7c0000L + random.nextInt(40);
+        return switch (random.nextInt(4)) {
+            case 0 -> new UUID(random.nextLong(), random.nextLong()) + "-";
+            case 1 -> "e592417%x-5e2a-4085-9962-20fe1b735826-".formatted(random.nextInt(16));
+            case 2 -> "x-" + session + "-";
+            default -> "lock-" + Long.toHexString(session) + "-";
+        };
     }
 
     @Test

@@ -1,0 +1,95 @@
+package quorumbook.labs.search;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.text.Texts;
+
+/** The steps for what a program asked of its Kafka clients, and for what they told it. */
+final class CallSteps {
+    private CallSteps() {}
+
+    /** A call has a step where it begins, and another where it fails. */
+    static List<Step> of(List<Event.ClientCalled> calls, Instant end) {
+        List<Step> steps = new ArrayList<>();
+        Set<List<String>> created = new HashSet<>();
+        for (Event.ClientCalled event : calls) {
+            ClientCall call = event.call();
+            boolean isFirstClient = call.operation().startsWith("new ")
+                    && created.add(List.of(event.worker(), call.operation()));
+            if (!isFirstClient && hasOwnStep(call)) {
+                steps.add(step(event, event.at(), text(call)));
+            }
+            if (call.state() == ClientCall.State.FAILED && !event.endedAt().isAfter(end)) {
+                steps.add(step(event, event.endedAt(), failure(call)));
+            }
+        }
+        steps.sort(Comparator.comparing(Step::at));
+        return steps;
+    }
+
+    /** The others are shown by their request or report. */
+    private static boolean hasOwnStep(ClientCall call) {
+        return call.is("poll")
+                ? call.state() == ClientCall.State.OK
+                : !call.is(
+                                "report",
+                                "commitSync",
+                                "commitAsync",
+                                "beginTransaction",
+                                "sendOffsetsToTransaction",
+                                "commitTransaction",
+                                "abortTransaction")
+                        && !(call.operation().startsWith("on") && call.details().equals("[]"));
+    }
+
+    private static Step step(Event.ClientCalled event, Instant at, String text) {
+        // The client calls a listener from inside poll, and that line has nothing to do with it.
+        Optional<SourceLine> source =
+                event.call().source().filter(line -> !event.call().operation().startsWith("on"));
+        return Step.of(Kind.CALL, event, event.worker(), text).at(at).from(source);
+    }
+
+    private static String text(ClientCall call) {
+        if (call.is("poll") && !call.records().isEmpty()) {
+            return Texts.of("poll returned {0}", offsets(call));
+        }
+        String text = call.is("Thread.sleep")
+                ? "Thread.sleep(" + call.details() + ")"
+                : (call.operation() + " " + call.details()).strip();
+        return call.times() == 1 ? text : Texts.of("{0} (calls from this line: {1})", text, call.times());
+    }
+
+    /** Such as {@code p0@3-5 p1@0}. */
+    private static String offsets(ClientCall poll) {
+        Map<Integer, LongSummaryStatistics> byPartition = poll.records().stream()
+                .collect(Collectors.groupingBy(
+                        ClientCall.Item::partition, TreeMap::new, Collectors.summarizingLong(ClientCall.Item::offset)));
+        String listed = byPartition.entrySet().stream()
+                .map(each -> "p" + each.getKey() + "@" + each.getValue().getMin()
+                        + (each.getValue().getCount() == 1
+                                ? ""
+                                : "-" + each.getValue().getMax()))
+                .collect(Collectors.joining(" "));
+        return poll.times() == 1 && poll.details().equals(Integer.toString(poll.records().size()))
+                ? listed
+                : listed + " …";
+    }
+
+    private static String failure(ClientCall call) {
+        return Texts.of("{0} failed: {1}", call.operation(), call.error());
+    }
+}

@@ -1,0 +1,126 @@
+package quorumbook.labs.search;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.search.Findings.Cause;
+import quorumbook.labs.text.Texts;
+
+/** Finds the commit that made a group's offsets wrong. */
+final class CommitFindings {
+    private static final Pattern OFFSET = Pattern.compile("p(\\d{1,9})=(\\d{1,18})");
+
+    private final List<Step> steps;
+    private final FailureValues values;
+    private final ClientCalls calls;
+    private final List<Commit> commits = new ArrayList<>();
+
+    /** One partition of a commit that the broker has accepted. */
+    private record Commit(int index, String worker, int partition, long offset) {}
+
+    CommitFindings(List<Step> steps, FailureValues values, ClientCalls calls) {
+        this.steps = steps;
+        this.values = values;
+        this.calls = calls;
+        for (int index = 0; index < steps.size(); index++) {
+            if (steps.get(index).event() instanceof Event.Requested request
+                    && request.ok()
+                    && request.operation().equals("commit")) {
+                for (Matcher each = OFFSET.matcher(request.details()); each.find(); ) {
+                    commits.add(new Commit(
+                            index, request.worker(), Integer.parseInt(each.group(1)), Long.parseLong(each.group(2))));
+                }
+            }
+        }
+    }
+
+    Optional<Cause> cause() {
+        return outsideATransaction().or(this::pastALostRecord).or(this::backBeforeARepeatedRecord);
+    }
+
+    /** Only one that skips a failed result; another does no harm by itself. */
+    private Optional<Cause> outsideATransaction() {
+        return commits.stream()
+                .filter(commit -> calls.settings(commit.worker, "transactional.id").findAny().isPresent())
+                .filter(commit -> calls("send")
+                        .anyMatch(send -> send.worker().equals(commit.worker)
+                                && send.call().state() == ClientCall.State.FAILED
+                                && send.at().isBefore(steps.get(commit.index).at())))
+                .findFirst()
+                .map(commit -> new Cause(
+                        commit.index, Texts.of("this commit is outside the transaction, in which a send has failed")));
+    }
+
+    private Optional<Cause> pastALostRecord() {
+        return namedRecords().stream()
+                .filter(item -> reports(item) == 0 && !wasWritten(item))
+                .flatMap(item -> commits.stream()
+                        .filter(commit -> commit.partition == item.partition() && commit.offset > item.offset())
+                        .map(commit -> new Cause(
+                                commit.index,
+                                Texts.of(
+                                        "this commits past {0} (p{1}@{2}), which is not finished",
+                                        item.value(), item.partition(), item.offset()))))
+                .min(Comparator.comparingInt(Cause::index));
+    }
+
+    private Optional<Cause> backBeforeARepeatedRecord() {
+        return namedRecords().stream()
+                .filter(item -> reports(item) > 1)
+                .flatMap(item -> lastStepBack(item).stream())
+                .findFirst();
+    }
+
+    private Optional<Cause> lastStepBack(ClientCall.Item item) {
+        Optional<Cause> found = Optional.empty();
+        long committed = 0;
+        for (Commit commit : commits) {
+            if (commit.partition == item.partition()) {
+                if (committed > item.offset() && commit.offset <= item.offset()) {
+                    found = Optional.of(new Cause(
+                            commit.index,
+                            Texts.of(
+                                    "this moves the committed offset of p{0} back from {1} to {2}",
+                                    commit.partition, committed, commit.offset)));
+                }
+                committed = commit.offset;
+            }
+        }
+        return found;
+    }
+
+    private Stream<Event.ClientCalled> calls(String operation) {
+        return calls.all().stream().filter(each -> each.call().is(operation));
+    }
+
+    /** The records that a poll has returned and that the failure names. */
+    private List<ClientCall.Item> namedRecords() {
+        return calls("poll")
+                .flatMap(poll -> poll.call().records().stream())
+                .filter(item -> values.isSurplus(item.value()))
+                .distinct()
+                .toList();
+    }
+
+    private long reports(ClientCall.Item item) {
+        return steps.stream()
+                .filter(step -> step.event() instanceof Event.Reported report
+                        && report.what().equals("processed")
+                        && report.value().equals(item.value()))
+                .count();
+    }
+
+    private boolean wasWritten(ClientCall.Item item) {
+        return calls("send")
+                .filter(send -> send.call().state() == ClientCall.State.OK)
+                .flatMap(send -> send.call().records().stream())
+                .anyMatch(sent -> sent.value().equals(item.value()));
+    }
+}

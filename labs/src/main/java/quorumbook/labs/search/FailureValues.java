@@ -1,0 +1,53 @@
+package quorumbook.labs.search;
+
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Sentence;
+
+/** Tells which values of the case, such as a record's, occur in what a failure expected and found. */
+record FailureValues(String expected, String actual) {
+    static FailureValues of(Event failure) {
+        if (failure instanceof Event.Violated violation) {
+            return new FailureValues(data(violation.expected()), data(violation.actual()));
+        }
+        return failure instanceof Event.Awaited wait
+                ? new FailureValues(wait.expected(), wait.actual())
+                : new FailureValues("", "");
+    }
+
+    /** Without the template's own words, which a value could equal by chance. */
+    private static String data(Sentence sentence) {
+        return IntStream.range(0, sentence.arguments().size())
+                .filter(index -> sentence.template().contains("{" + index + "}"))
+                .mapToObj(sentence.arguments()::get)
+                .collect(Collectors.joining("\n"));
+    }
+
+    boolean isExpected(String value) {
+        return count(expected, value) > 0;
+    }
+
+    boolean isActual(String value) {
+        return count(actual, value) > 0;
+    }
+
+    /** Whether it was found more often than expected. */
+    boolean isSurplus(String value) {
+        return count(actual, value) > count(expected, value);
+    }
+
+    boolean differsIn(String value) {
+        return count(actual, value) != count(expected, value);
+    }
+
+    private static long count(String text, String value) {
+        return value.isBlank() || !text.contains(value)
+                ? 0
+                : Pattern.compile("(?<![\\w-])" + Pattern.quote(value) + "(?![\\w-])")
+                        .matcher(text)
+                        .results()
+                        .count();
+    }
+}

@@ -1,0 +1,127 @@
+package quorumbook.labs.search;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Role;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.text.Texts;
+
+/** Finds the step that made a case's state wrong, and the related ones. A step is marked only for what the history proves of it. */
+final class Findings {
+    private static final Pattern READ_DATA = Pattern.compile("\"(.+)\" v\\d+");
+
+    private final List<Step> steps;
+    private final FailureValues values;
+    private final ClientCalls calls;
+
+    /** @param note says what is wrong with the step at that index */
+    record Cause(int index, String note) {}
+
+    private Findings(List<Step> steps, FailureValues values, ClientCalls calls) {
+        this.steps = steps;
+        this.values = values;
+        this.calls = calls;
+    }
+
+    static List<Step> addTo(List<Step> steps, Event failure, ClientCalls calls) {
+        return new Findings(steps, FailureValues.of(failure), calls).marked();
+    }
+
+    private List<Step> marked() {
+        Optional<Cause> cause = new CommitFindings(steps, values, calls)
+                .cause()
+                .or(this::repeatedSend)
+                .or(this::outdatedRead);
+        int lastError = IntStream.range(0, steps.size())
+                .filter(index -> isError(steps.get(index)))
+                .reduce(-1, Math::max);
+        List<Step> marked = new ArrayList<>();
+        for (int index = 0; index < steps.size(); index++) {
+            Step step = steps.get(index);
+            boolean followsCause = cause.isPresent()
+                    && index > cause.get().index()
+                    && isWatchEventOf(step, steps.get(cause.get().index()));
+            marked.add(index == lastError || followsCause || isAboutTheFailure(step) ? step.as(Role.RELATED, "") : step);
+        }
+        cause.ifPresent(found -> marked.set(found.index(), steps.get(found.index()).as(Role.CAUSE, found.note())));
+        return marked;
+    }
+
+    private static boolean isError(Step step) {
+        return step.event() instanceof Event.ClientCalled event
+                && event.call().state() == ClientCall.State.FAILED
+                && step.at().equals(event.endedAt());
+    }
+
+    private static boolean isWatchEventOf(Step step, Step read) {
+        return step.event() instanceof Event.Notified watch
+                && read.event() instanceof Event.Requested request
+                && watch.worker().equals(request.worker())
+                && watch.path().equals(request.path());
+    }
+
+    private boolean isAboutTheFailure(Step step) {
+        if (step.event() instanceof Event.Reported report) {
+            return values.isSurplus(report.value());
+        }
+        return step.event() instanceof Event.ClientCalled event
+                && event.call().records().stream().anyMatch(item -> values.differsIn(item.value()));
+    }
+
+    /** In a transaction, sending again is how a program recovers. */
+    private Optional<Cause> repeatedSend() {
+        Set<List<String>> sent = new HashSet<>();
+        for (int index = 0; index < steps.size(); index++) {
+            if (steps.get(index).event() instanceof Event.ClientCalled event
+                    && event.call().is("send")
+                    && !isError(steps.get(index))
+                    && !sent.add(List.of(event.worker(), event.call().details()))
+                    && values.isExpected(event.call().details())
+                    && values.isSurplus(event.call().details())
+                    && calls.settings(event.worker(), "transactional.id").findAny().isEmpty()) {
+                return Optional.of(new Cause(index, Texts.of("your program sends this record a second time")));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A worker's last read of a znode, if the failure has that value in place of another, and the lab has acted since. */
+    private Optional<Cause> outdatedRead() {
+        Set<List<String>> readLater = new HashSet<>();
+        boolean labActed = false;
+        for (int index = steps.size() - 1; index >= 0; index--) {
+            Step step = steps.get(index);
+            labActed |= step.kind() == Kind.SCENARIO || step.kind() == Kind.DISTURBANCE;
+            if (step.event() instanceof Event.Requested read
+                    && read.operation().equals("getData")
+                    && readLater.add(List.of(read.worker(), read.path()))
+                    && labActed
+                    && isOutdated(read)) {
+                return Optional.of(new Cause(
+                        index, Texts.of("the result still has this value, and the znode is not read again")));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isOutdated(Event.Requested read) {
+        Matcher reply = READ_DATA.matcher(read.reply());
+        if (!reply.matches()) {
+            return false;
+        }
+        String name = read.path().substring(read.path().lastIndexOf('/') + 1);
+        String entry = name + "=" + reply.group(1);
+        return values.isActual(entry)
+                ? values.isSurplus(entry) && values.isExpected(name)
+                : values.actual().equals(reply.group(1)) && !values.isExpected(reply.group(1));
+    }
+}

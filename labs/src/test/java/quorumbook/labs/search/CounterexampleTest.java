@@ -1,0 +1,145 @@
+package quorumbook.labs.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.ClientSettings;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.Counterexample.Step;
+
+class CounterexampleTest {
+    private final List<Event> events = new ArrayList<>(
+            List.of(new Event.Searched(Instant.EPOCH, List.of(new Event.SearchedCase("s1", Event.CaseOutcome.FAILED)))));
+    private final List<Event> diagnostics = new ArrayList<>();
+    private int second;
+
+    private Instant next() {
+        return Instant.ofEpochSecond(++second);
+    }
+
+    /** It lasts until after the next event. */
+    private void call(String worker, String operation, String details, int line, ClientCall.Item... records) {
+        diagnostics.add(new Event.ClientCalled(
+                next(),
+                worker,
+                new ClientCall(
+                        operation,
+                        details,
+                        1,
+                        1_500_000,
+                        ClientCall.State.OK,
+                        "",
+                        List.of(records),
+                        Optional.of(new SourceLine("consume", "a.jsh", line, "")))));
+    }
+
+    private void request(String worker, String operation, String path, String details, String reply) {
+        events.add(new Event.Requested(next(), worker, operation, path, details, false, true, reply, Optional.empty()));
+    }
+
+    private void commit(String worker, String offsets) {
+        request(worker, "commit", "", offsets, "ok");
+    }
+
+    private void poll(String worker, long offset, String value) {
+        call(worker, "poll", "1", 5, new ClientCall.Item("orders", 0, offset, value));
+    }
+
+    private void process(String worker, long offset, String value) {
+        poll(worker, offset, value);
+        events.add(new Event.Reported(next(), worker, "processed", value));
+    }
+
+    private Counterexample failWith(String expected, String actual) {
+        events.add(new Event.Awaited(next(), "a", "the result", expected, actual, Optional.empty()));
+        int failure = events.size() - 1;
+        events.addAll(diagnostics);
+        return Counterexample.at(new History(Given.from(1).done(), events), List.of(failure))
+                .orElseThrow();
+    }
+
+    @Test
+    void aCommitHasTheLineOfTheCallThatWasUnderWay() {
+        var automatic = new ClientSettings.Setting("enable.auto.commit", "true", ClientSettings.Origin.DEFAULT);
+        diagnostics.add(new Event.ClientCreated(
+                next(), "a", new ClientSettings(ClientSettings.Type.CONSUMER, List.of(automatic), Optional.empty())));
+        call("a", "commitSync", "", 7);
+        commit("a", "p0=1");
+        commit("a", "p0=2");
+        call("b", "commitSync", "", 8);
+        commit("a", "p0=3");
+        call("a", "consumer.close", "", 9);
+        commit("a", "p0=4");
+
+        assertThat(failWith("x", "y").steps())
+                .filteredOn(step -> step.kind() == Counterexample.Kind.REQUEST)
+                .extracting(step -> step.text() + step.source().map(line -> " at " + line.line()).orElse(""))
+                .containsExactly(
+                        "commitSync p0=1 at 7",
+                        "auto commit p0=2",
+                        "auto commit p0=3",
+                        "auto commit in close() p0=4 at 9");
+    }
+
+    @Test
+    void theCommitThatMovesAnOffsetBackIsMarkedAndNeverFoldedAway() {
+        process("a", 0, "r0");
+        commit("a", "p0=1");
+        commit("b", "p0=0");
+        for (int offset = 0; offset < 50; offset++) {
+            commit("c", "p1=" + offset);
+        }
+        process("c", 0, "r0");
+
+        assertThat(failWith("", "r0").shortenedTo(3).cause().map(Step::note))
+                .contains("this moves the committed offset of p0 back from 1 to 0");
+    }
+
+    @Test
+    void theFirstCommitPastALostRecordIsMarked() {
+        poll("a", 3, "r3");
+        commit("a", "p0=3");
+        commit("a", "p0=4");
+        commit("b", "p0=9");
+
+        assertThat(failWith("", "r3").cause().map(Step::text)).contains("commit p0=4");
+    }
+
+    @Test
+    void aCommitPastARecordThatWasProcessedTwiceIsNotMarked() {
+        process("a", 0, "r0");
+        process("b", 0, "r0");
+        commit("b", "p0=1");
+
+        assertThat(failWith("", "r0").cause()).isEmpty();
+    }
+
+    @Test
+    void theLastReadOfAnOutdatedEntryIsMarked() {
+        request("a", "getData", "/g/x", "", "\"starting\" v0");
+        request("a", "getData", "/g/y", "", "\"starting\" v0");
+        events.add(new Event.Intervened(next(), Event.Intervention.SCENARIO, Sentence.of("x changes")));
+
+        assertThat(failWith("{x=ready, y=starting}", "{x=starting, y=starting}")
+                        .cause()
+                        .map(Step::text))
+                .contains("getData /g/x");
+    }
+
+    @Test
+    void theReadOfAnEntryThatShouldBeGoneIsNotMarked() {
+        request("a", "getData", "/g/x", "", "\"starting\" v0");
+        events.add(new Event.Intervened(next(), Event.Intervention.SCENARIO, Sentence.of("x leaves")));
+
+        assertThat(failWith("{}", "{x=starting}").cause()).isEmpty();
+    }
+}

@@ -1,0 +1,86 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.output.ThreadState;
+import quorumbook.labs.text.Texts;
+
+/** The facts about the workers' clients and threads that belong to one failure. */
+final class ClientDetails {
+    private final History history;
+    private final Event failure;
+    private final List<Event.Diagnostic> diagnostics;
+
+    /** @param diagnostics those of the phase that failed */
+    ClientDetails(History history, Event failure, List<Event.Diagnostic> diagnostics) {
+        this.history = history;
+        this.failure = failure;
+        this.diagnostics = diagnostics;
+    }
+
+    private <E extends Event.Diagnostic> List<E> all(Class<E> kind) {
+        return diagnostics.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** Also of the clients that a worker has kept from an earlier phase. */
+    List<String> settings() {
+        Set<String> workers = diagnostics.stream().map(Event.Diagnostic::worker).collect(Collectors.toSet());
+        List<Event.ClientCreated> created = all(Event.ClientCreated.class);
+        return ClientText.settings(
+                created.isEmpty()
+                        ? history.all(Event.ClientCreated.class).stream()
+                                .filter(each -> workers.contains(each.worker()) && each.at().isBefore(failure.at()))
+                                .toList()
+                        : created,
+                history.given());
+    }
+
+    List<String> calls() {
+        return ClientText.summary(all(Event.ClientCalled.class).stream()
+                .filter(each -> !each.call().is("report"))
+                .toList());
+    }
+
+    /** How long the lab waited in vain, if it did. */
+    Optional<Long> secondsWaited() {
+        return timeout().map(waited -> Math.round(waited.millis() / 1000.0)).filter(seconds -> seconds > 0);
+    }
+
+    private Optional<Waited> timeout() {
+        if (failure instanceof Event.Called call) {
+            return call.timeout();
+        }
+        if (failure instanceof Event.Awaited wait) {
+            return wait.timeout();
+        }
+        return failure instanceof Event.Violated violation ? violation.timeout() : Optional.empty();
+    }
+
+    /** Workers that are at the same place share a text. */
+    List<String> threads(int width) {
+        Map<ThreadState, List<String>> workers = new LinkedHashMap<>();
+        all(Event.ThreadSeen.class).stream()
+                .filter(each -> !each.thread().frames().isEmpty())
+                .filter(each -> !(failure instanceof Event.Called call) || call.worker().equals(each.worker()))
+                .forEach(each -> workers.computeIfAbsent(each.thread(), any -> new ArrayList<>())
+                        .add(OutputText.worker(each.worker())));
+        return workers.entrySet().stream()
+                .map(each -> ClientText.thread(Texts.join(", ", each.getValue()), each.getKey(), width))
+                .toList();
+    }
+
+    Optional<String> worker() {
+        return diagnostics.stream()
+                .filter(each -> each instanceof Event.ClientCreated || each instanceof Event.ThreadSeen)
+                .map(Event.Diagnostic::worker)
+                .findFirst();
+    }
+}

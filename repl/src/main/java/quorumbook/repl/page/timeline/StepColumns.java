@@ -1,0 +1,155 @@
+package quorumbook.repl.page.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Role;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.look.Columns;
+import quorumbook.repl.page.timeline.ExampleText.Line;
+
+/** Lays steps out in columns: number, worker, request, reply and source line. What does not fit continues on a second line. */
+final class StepColumns {
+    private static final int WIDTH = 78;
+    private static final int NUMBER_WIDTH = 5;
+    private static final int MAX_WORKER_WIDTH = 14;
+    private static final int REPLY_WIDTH = 18;
+    private static final int MAX_SOURCE_WIDTH = 20;
+
+    private final List<Step> steps;
+    private final ShortNames names;
+    private final boolean hasSeveralFiles;
+    private final int workerWidth;
+    private final int width;
+    private final int requestWidth;
+
+    StepColumns(List<Step> steps) {
+        this.steps = steps;
+        this.names = new ShortNames(steps.stream().flatMap(step -> Stream.of(step.text(), step.reply())));
+        this.hasSeveralFiles = steps.stream()
+                        .flatMap(step -> step.source().stream())
+                        .map(SourceLine::file)
+                        .distinct()
+                        .count()
+                > 1;
+        Set<String> workers = steps.stream()
+                .map(StepColumns::worker)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        this.workerWidth = workers.size() < 2 ? 0 : widest(workers.stream()) + 2;
+        int sourceWidth = widest(steps.stream().map(this::source));
+        this.width = WIDTH - NUMBER_WIDTH - workerWidth - (sourceWidth == 0 ? 0 : sourceWidth + 2);
+        this.requestWidth = Math.min(
+                widest(requests().map(Step::text)) + 2,
+                width - Math.min(REPLY_WIDTH, widest(requests().map(Step::reply))));
+    }
+
+    private static String worker(Step step) {
+        return OutputText.cut(OutputText.worker(step.worker()), MAX_WORKER_WIDTH);
+    }
+
+    private Stream<Step> requests() {
+        return steps.stream().filter(step -> step.kind() == Kind.REQUEST);
+    }
+
+    private int widest(Stream<String> texts) {
+        return texts.mapToInt(text -> Columns.of(names.apply(text))).max().orElse(0);
+    }
+
+    List<Line> lines() {
+        int sourceColumn = widest(steps.stream()
+                        .filter(step -> !source(step).isEmpty())
+                        .map(step -> body(step).get(0)))
+                + 2;
+        List<Line> lines = new ArrayList<>();
+        for (Step step : steps) {
+            List<String> body = body(step);
+            String first = source(step).isEmpty() ? body.get(0) : padded(body.get(0), sourceColumn) + source(step);
+            Stream.of(
+                            Stream.of(lead(step) + first),
+                            body.stream().skip(1).map(more -> " ".repeat(NUMBER_WIDTH + workerWidth + 2) + more),
+                            Stream.of(step.note())
+                                    .filter(note -> !note.isEmpty())
+                                    .map(note -> cut("     ^ " + names.apply(note), WIDTH)))
+                    .flatMap(texts -> texts)
+                    .forEach(text -> lines.add(new Line(step.kind(), step.role(), text.stripTrailing())));
+        }
+        return lines;
+    }
+
+    private String lead(Step step) {
+        String mark = step.role() == Role.CAUSE ? ">" : " ";
+        String worker = workerWidth == 0 ? "" : padded(worker(step), workerWidth);
+        return switch (step.kind()) {
+            case REQUEST -> padded(mark + "%2d".formatted(step.number()), NUMBER_WIDTH) + worker;
+            case PROGRAM, CALL -> padded(mark, NUMBER_WIDTH) + worker;
+            case SCENARIO -> "     ... ";
+            case DISTURBANCE -> "  !  ... ";
+            case GAP -> " ".repeat(NUMBER_WIDTH);
+        };
+    }
+
+    private List<String> body(Step step) {
+        String text = names.apply(step.text());
+        if (step.kind() != Kind.REQUEST) {
+            return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(lead(step)) : width));
+        }
+        String reply = names.apply(step.reply());
+        String request = withoutItsMiddle(text);
+        return Stream.of(padded(request + "  ", requestWidth), request + "  ")
+                .map(column -> (column + reply).stripTrailing())
+                .filter(both -> Columns.of(both) <= width)
+                .map(List::of)
+                .findFirst()
+                .orElse(List.of(request, cut(reply, WIDTH - NUMBER_WIDTH - workerWidth - 2)));
+    }
+
+    /** The end of a request has the znode's name, its number and the watch. */
+    private String withoutItsMiddle(String request) {
+        if (Columns.of(request) <= width) {
+            return request;
+        }
+        String head = cut(request, width / 3);
+        int tail = request.length();
+        while (Columns.of(head + request.substring(request.offsetByCodePoints(tail, -1))) <= width) {
+            tail = request.offsetByCodePoints(tail, -1);
+        }
+        return head + request.substring(tail);
+    }
+
+    /** A class may be one of several files, even if all of these steps come from it, so it is always named. */
+    private String source(Step step) {
+        return step.source()
+                .map(line -> hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line))
+                .orElse("");
+    }
+
+    /** Typed code has no line numbers. The timeline has room for the line's text. */
+    private static String source(SourceLine line) {
+        if (line.line() > 0) {
+            return Translator.current().value(Message.of("line {0}", line.line()));
+        }
+        return line.method().isEmpty() ? "" : OutputText.cut(line.method(), MAX_SOURCE_WIDTH - 2) + "()";
+    }
+
+    private static String sourceWithFile(SourceLine line) {
+        String number = ":" + line.line();
+        return line.file().isEmpty() || line.line() == 0
+                ? source(line)
+                : OutputText.cut(line.file().replaceFirst("\\.java$", ""), MAX_SOURCE_WIDTH - number.length()) + number;
+    }
+
+    private static String padded(String text, int columns) {
+        return text + " ".repeat(Math.max(0, columns - Columns.of(text)));
+    }
+
+    private static String cut(String text, int columns) {
+        return Columns.cut(text, columns, "…");
+    }
+}
