@@ -22,6 +22,7 @@ import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.search.Plan;
+import quorumbook.labs.text.WorkerNames;
 
 /**
  * One run of a {@link Search}'s scenario. It is a small trial with its own history, znodes, topics and instances of the program. Its
@@ -275,7 +276,7 @@ public final class Case extends Trial {
     /** An instance of the program. The workers of one case are in different JVMs, each of which other cases use too. */
     @Override
     public Worker worker(String name) {
-        CaseTraffic own = new CaseTraffic(this, injector, name);
+        CaseTraffic own = new CaseTraffic(this, injector, WorkerNames.translatable(name));
         if (traffic.putIfAbsent(name, own) != null) {
             throw new IllegalArgumentException("The case has two workers named \"%s\".".formatted(name));
         }

@@ -25,6 +25,7 @@ import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.text.WorkerNames;
 
 /** One JVM that runs the learner's code. It reaches the servers through a proxy of its own, on which faults can be inflicted. */
 public final class Worker implements AutoCloseable {
@@ -60,10 +61,10 @@ public final class Worker implements AutoCloseable {
 
     Worker(Trial trial, String name, Programs programs, Optional<CaseTraffic> traffic) {
         this.trial = trial;
-        this.name = name;
+        this.name = WorkerNames.translatable(name);
         this.programs = programs;
         this.traffic = traffic;
-        this.proxy = new WorkerProxy(trial, name, traffic);
+        this.proxy = new WorkerProxy(trial, this.name, traffic);
         this.reports = new WorkerReports(trial);
         this.expectations = new WorkerExpectations(trial, this, reports);
     }

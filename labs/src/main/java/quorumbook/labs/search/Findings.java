@@ -40,17 +40,15 @@ final class Findings {
         Optional<Cause> cause = new CommitFindings(steps, values, calls)
                 .cause()
                 .or(this::repeatedSend)
-                .or(this::outdatedRead);
+                .or(this::missingRead);
         int lastError = IntStream.range(0, steps.size())
                 .filter(index -> isError(steps.get(index)))
                 .reduce(-1, Math::max);
+        int read = cause.map(found -> lastRead(steps.get(found.index()))).orElse(-1);
         List<Step> marked = new ArrayList<>();
         for (int index = 0; index < steps.size(); index++) {
             Step step = steps.get(index);
-            boolean followsCause = cause.isPresent()
-                    && index > cause.get().index()
-                    && isWatchEventOf(step, steps.get(cause.get().index()));
-            marked.add(index == lastError || followsCause || isAboutTheFailure(step) ? step.as(Role.RELATED, "") : step);
+            marked.add(index == lastError || index == read || isAboutTheFailure(step) ? step.as(Role.RELATED, "") : step);
         }
         cause.ifPresent(found -> marked.set(found.index(), steps.get(found.index()).as(Role.CAUSE, found.note())));
         return marked;
@@ -60,13 +58,6 @@ final class Findings {
         return step.event() instanceof Event.ClientCalled event
                 && event.call().state() == ClientCall.State.FAILED
                 && step.at().equals(event.endedAt());
-    }
-
-    private static boolean isWatchEventOf(Step step, Step read) {
-        return step.event() instanceof Event.Notified watch
-                && read.event() instanceof Event.Requested request
-                && watch.worker().equals(request.worker())
-                && watch.path().equals(request.path());
     }
 
     private boolean isAboutTheFailure(Step step) {
@@ -94,28 +85,46 @@ final class Findings {
         return Optional.empty();
     }
 
-    /** A worker's last read of a znode, if the failure has that value in place of another, and the lab has acted since. */
-    private Optional<Cause> outdatedRead() {
-        Set<List<String>> readLater = new HashSet<>();
-        boolean labActed = false;
+    /** The last sign of a change that a worker got of a znode, which it then did not read. The read itself was right. */
+    private Optional<Cause> missingRead() {
         for (int index = steps.size() - 1; index >= 0; index--) {
-            Step step = steps.get(index);
-            labActed |= step.kind() == Kind.SCENARIO || step.kind() == Kind.DISTURBANCE;
-            if (step.event() instanceof Event.Requested read
-                    && read.operation().equals("getData")
-                    && readLater.add(List.of(read.worker(), read.path()))
-                    && labActed
-                    && isOutdated(read)) {
+            Step sign = steps.get(index);
+            int read = lastRead(sign);
+            if (read >= 0
+                    && read < index
+                    && isOutdated(steps.get(read))
+                    && steps.subList(read, index).stream()
+                            .anyMatch(step -> step.kind() == Kind.SCENARIO
+                                    || step.kind() == Kind.DISTURBANCE
+                                    || sign.event() instanceof Event.Notified)) {
                 return Optional.of(new Cause(
-                        index, Texts.of("the result still has this value, and the znode is not read again")));
+                        index,
+                        Texts.of(
+                                "no getData follows, so the result keeps the data of request {0}",
+                                steps.get(read).number())));
             }
         }
         return Optional.empty();
     }
 
-    private boolean isOutdated(Event.Requested read) {
-        Matcher reply = READ_DATA.matcher(read.reply());
-        if (!reply.matches()) {
+    /** The index of the worker's last getData of the znode that a watch event or an exists is about; else -1. */
+    private int lastRead(Step sign) {
+        String path = sign.event() instanceof Event.Notified watch
+                ? watch.path()
+                : sign.event() instanceof Event.Requested request && request.operation().equals("exists")
+                        ? request.path()
+                        : "";
+        return IntStream.range(0, path.isEmpty() ? 0 : steps.size())
+                .filter(index -> steps.get(index).event() instanceof Event.Requested read
+                        && read.operation().equals("getData")
+                        && read.worker().equals(sign.worker())
+                        && read.path().equals(path))
+                .reduce(-1, Math::max);
+    }
+
+    private boolean isOutdated(Step step) {
+        Matcher reply = READ_DATA.matcher(step.reply());
+        if (!(step.event() instanceof Event.Requested read) || !reply.matches()) {
             return false;
         }
         String name = read.path().substring(read.path().lastIndexOf('/') + 1);

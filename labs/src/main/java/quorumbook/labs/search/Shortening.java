@@ -22,6 +22,7 @@ final class Shortening {
     private static final int MAX_LEAD_IN = 4;
 
     private static final int MAX_RELATED = 3;
+    private static final int MIN_REPEATS = 3;
 
     /** How much less the neighbours of a related step count than those of the others. */
     private static final int RELATED_DISTANCE = 4;
@@ -45,14 +46,21 @@ final class Shortening {
             while (to < steps.size() && areAlike(steps.get(from), steps.get(to))) {
                 to++;
             }
-            Step first = steps.get(from);
-            merged.add(
-                    to - from == 1
-                            ? first
-                            : first.saying(Texts.of("{0} and {1} more", first.text(), to - from - 1)));
+            merged.addAll(merged(steps.subList(from, to)));
             from = to;
         }
         return merged;
+    }
+
+    private static List<Step> merged(List<Step> run) {
+        Step first = run.get(0);
+        int more = run.size() - 1;
+        if (first.kind() != Kind.REQUEST) {
+            return List.of(more == 0 ? first : first.saying(Texts.of("{0} and {1} more", first.text(), more)));
+        }
+        return more < MIN_REPEATS
+                ? run
+                : List.of(first, Step.of(Kind.GAP, first.event(), "", Texts.of("(the same {0} more times)", more)));
     }
 
     private static boolean areAlike(Step first, Step next) {
@@ -64,8 +72,11 @@ final class Shortening {
                 && series(first).equals(series(next));
     }
 
-    /** What a program does for each record. Other steps matter one by one. */
+    /** What a program does for each record, or again and again. Other steps matter one by one. */
     private static Optional<String> series(Step step) {
+        if (step.kind() == Kind.REQUEST) {
+            return Optional.of(step.text() + " " + step.reply());
+        }
         if (step.event() instanceof Event.ClientCalled event && event.call().is("send")) {
             return Optional.of(step.at().equals(event.at()) ? "send" : event.call().errorType());
         }

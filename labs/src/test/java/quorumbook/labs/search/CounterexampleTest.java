@@ -124,22 +124,24 @@ class CounterexampleTest {
     }
 
     @Test
-    void theLastReadOfAnOutdatedEntryIsMarked() {
+    void theWatchEventAfterWhichAnOutdatedEntryIsNotReadIsMarked() {
         request("a", "getData", "/g/x", "", "\"starting\" v0");
         request("a", "getData", "/g/y", "", "\"starting\" v0");
         events.add(new Event.Intervened(next(), Event.Intervention.SCENARIO, Sentence.of("x changes")));
+        events.add(new Event.Notified(next(), "a", "NodeDeleted", "/g/x"));
+        events.add(new Event.Notified(next(), "a", "NodeDeleted", "/g/y"));
 
         assertThat(failWith("{x=ready, y=starting}", "{x=starting, y=starting}")
                         .cause()
                         .map(Step::text))
-                .contains("getData /g/x");
+                .contains("watch event NodeDeleted /g/x");
     }
 
     @Test
-    void theReadOfAnEntryThatShouldBeGoneIsNotMarked() {
+    void aReadIsNotMarkedBecauseItsValueIsOutdated() {
         request("a", "getData", "/g/x", "", "\"starting\" v0");
-        events.add(new Event.Intervened(next(), Event.Intervention.SCENARIO, Sentence.of("x leaves")));
+        events.add(new Event.Intervened(next(), Event.Intervention.SCENARIO, Sentence.of("x changes")));
 
-        assertThat(failWith("{}", "{x=starting}").cause()).isEmpty();
+        assertThat(failWith("{x=ready}", "{x=starting}").cause()).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
@@ -51,10 +52,21 @@ public final class LessonDefinitions {
         if (areWaiting(lesson)) {
             List<String> known = interpreters.definitions();
             List<String> own = of(lesson);
+            restoreSources(lesson);
             own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);
             interpreters.prefer(own);
         }
         restored = Optional.of(lesson);
+    }
+
+    private void restoreSources(LessonId lesson) {
+        try {
+            if (folder.isPresent()) {
+                new DefinitionSources(file(lesson).orElseThrow()).restore(interpreters.files());
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(LessonDefinitions.class).warn("The lines of opened files are not restored.", e);
+        }
     }
 
     List<String> of(LessonId lesson) {
@@ -75,13 +87,16 @@ public final class LessonDefinitions {
         List<String> now = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
                 .toList();
-        if (now.equals(before)) {
-            return;
+        if (!now.equals(before)) {
+            byLesson.put(lesson, now);
         }
-        byLesson.put(lesson, now);
         try {
-            if (folder.isPresent()) {
+            if (folder.isPresent() && !now.equals(before)) {
                 AtomicFiles.write(file(lesson).orElseThrow(), InputReader.write(now));
+            }
+            // The same definitions may have moved to other lines.
+            if (folder.isPresent() && now.stream().anyMatch(each -> isWrittenIn(java, each))) {
+                new DefinitionSources(file(lesson).orElseThrow()).store(interpreters.files(), now);
             }
         } catch (IOException e) {
             warn(Texts.of("Your Java definitions cannot be stored ({0}). They last until you leave.", e.getMessage()));

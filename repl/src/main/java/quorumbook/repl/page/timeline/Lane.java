@@ -3,6 +3,7 @@ package quorumbook.repl.page.timeline;
 import java.util.Comparator;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 
 /** Whose doings stand below each other. Servers come first, in the order of their numbers, then who asked them. */
 public record Lane(Kind kind, String name) implements Comparable<Lane> {
@@ -37,7 +38,7 @@ public record Lane(Kind kind, String name) implements Comparable<Lane> {
     }
 
     static Lane client(String name) {
-        return new Lane(Kind.CLIENT, name);
+        return new Lane(Kind.CLIENT, WorkerNames.translatable(name));
     }
 
     static Lane data(String topic) {

@@ -11,6 +11,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.text.WorkerNames;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.Columns;
 
@@ -22,7 +23,7 @@ public final class OutputText {
 
     /** A worker's name in the learner's language. */
     public static String worker(String name) {
-        return Translator.current().lookUp(name);
+        return Translator.current().value(WorkerNames.translatable(name));
     }
 
     /** The workers that have any output or other diagnostics. */

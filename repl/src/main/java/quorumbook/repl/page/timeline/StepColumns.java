@@ -84,11 +84,11 @@ final class StepColumns {
     }
 
     private String lead(Step step) {
-        String mark = step.role() == Role.CAUSE ? ">" : " ";
+        boolean isCause = step.role() == Role.CAUSE;
         String worker = workerWidth == 0 ? "" : padded(worker(step), workerWidth);
         return switch (step.kind()) {
-            case REQUEST -> padded(mark + "%2d".formatted(step.number()), NUMBER_WIDTH) + worker;
-            case PROGRAM, CALL -> padded(mark, NUMBER_WIDTH) + worker;
+            case REQUEST -> padded((isCause ? ">%2d" : "%3d").formatted(step.number()), NUMBER_WIDTH) + worker;
+            case PROGRAM, CALL -> padded(isCause ? ">" : "", NUMBER_WIDTH) + worker;
             case SCENARIO -> "     ... ";
             case DISTURBANCE -> "  !  ... ";
             case GAP -> " ".repeat(NUMBER_WIDTH);

@@ -1,0 +1,38 @@
+package quorumbook.labs.text;
+
+import java.util.List;
+
+/** The names of workers that are shown in the learner's language. Commands and stored data use the English ones. */
+public final class WorkerNames {
+    private static final List<String> TEMPLATES = List.of(
+            "candidate {0}",
+            "client {0}",
+            "consumer {0}",
+            "copy {0}",
+            "follower {0}",
+            "instance {0}",
+            "member {0}",
+            "publisher {0}",
+            "sender {0}",
+            "server {0}",
+            "teller {0}",
+            "worker {0}");
+
+    private static final List<String> WORDS = List.of(
+            Texts.of("client"),
+            Texts.of("publisher"),
+            Texts.of("reader"),
+            Texts.of("replacement"),
+            Texts.of("writer"));
+
+    private WorkerNames() {}
+
+    /** An equal text that remembers its template, if it has one. */
+    public static String translatable(String name) {
+        int number = name.lastIndexOf(' ') + 1;
+        int template = TEMPLATES.indexOf(name.substring(0, number) + "{0}");
+        return template >= 0
+                ? Texts.of(TEMPLATES.get(template), name.substring(number))
+                : WORDS.stream().filter(name::equals).findFirst().orElse(name);
+    }
+}
