@@ -61,8 +61,10 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         }
         Instant phaseEnd = phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
         Instant phaseBegin = phases(events.subList(0, last)).reduce(Instant.MIN, (earlier, later) -> later);
+        Optional<Counterexample> example = Counterexample.at(history, failure);
+        // A case has workers of its own, whatever their names.
         List<Event.Output> output = history.all(Event.Output.class).stream()
-                .filter(event -> event.at().isBefore(phaseEnd))
+                .filter(event -> event.at().isBefore(phaseEnd) && (example.isEmpty() || event.at().isAfter(phaseBegin)))
                 .toList();
         ClientDetails clients = new ClientDetails(
                 history,
@@ -74,7 +76,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         List<Event.Output> printed = lastPrinted(output, size);
         List<Row> rows = new ArrayList<>();
         exceptions.forEach(each -> addException(rows, each, events.get(last), size));
-        addClients(rows, clients, Counterexample.at(history, failure), size);
+        addClients(rows, clients, example, size);
         addGroup(
                 rows,
                 Message.of("printed"),
