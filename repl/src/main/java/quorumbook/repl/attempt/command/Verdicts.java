@@ -35,6 +35,8 @@ public final class Verdicts {
     private static final int SCREEN_ROWS = 22;
 
     private static final int MIN_EXAMPLE_ROWS = 4;
+    private static final int MAX_DETAIL_ROWS = 12;
+    private static final int MIN_DETAIL_ROWS = 1;
 
     private Verdicts() {}
 
@@ -56,16 +58,22 @@ public final class Verdicts {
      * were skipped are only counted.
      */
     public static Page brief(Report report, Function<Judged, List<Integer>> moments) {
-        int rows = ExampleText.SCREEN_ROWS;
-        Page page = brief(report, moments, rows);
-        while (rows > MIN_EXAMPLE_ROWS
-                && new PageWriter(Look.plain()).rows(page, COLUMNS).size() > SCREEN_ROWS) {
-            page = brief(report, moments, --rows);
+        int exampleRows = ExampleText.SCREEN_ROWS;
+        int detailRows = MAX_DETAIL_ROWS;
+        Page page = brief(report, moments, exampleRows, detailRows);
+        while (new PageWriter(Look.plain()).rows(page, COLUMNS).size() > SCREEN_ROWS && detailRows > MIN_DETAIL_ROWS) {
+            if (exampleRows > MIN_EXAMPLE_ROWS) {
+                exampleRows--;
+            } else {
+                detailRows--;
+            }
+            page = brief(report, moments, exampleRows, detailRows);
         }
         return page;
     }
 
-    private static Page brief(Report report, Function<Judged, List<Integer>> moments, int exampleRows) {
+    private static Page brief(
+            Report report, Function<Judged, List<Integer>> moments, int exampleRows, int detailRows) {
         Page.Writing page = Page.writing();
         Optional<Judged> first = report.judged().stream()
                 .filter(each ->
@@ -85,10 +93,13 @@ public final class Verdicts {
         }
         for (Judged judged : listed) {
             if (first.equals(Optional.of(judged))) {
-                FailureDetails details = details(report, judged, FailureDetails.Size.SCREEN);
+                FailureDetails details = details(report, judged, FailureDetails.Size.SCREEN).first(detailRows);
                 claim(page, report, judged);
                 reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
                 show(page, example);
+                shortened |= !example.equals(example(report, judged, ExampleText.PAGE_ROWS))
+                        || details.rows().size()
+                                < details(report, judged, FailureDetails.Size.PAGE).rows().size();
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
             } else {
@@ -96,17 +107,21 @@ public final class Verdicts {
                 shortened |= !(judged.verdict() instanceof Verdict.Pass);
             }
         }
-        if (skipped > 0) {
-            page.line(Span.faint(Message.of(
-                    skipped == 1
-                            ? "– {0} more check is skipped until the earlier ones pass"
-                            : "– {0} more checks are skipped until the earlier ones pass",
-                    skipped)));
-        }
+        page.page(skipped(skipped));
         if (shortened) {
             page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
         }
         return page.page(caseCount(report)).gap().page(closing(report)).done();
+    }
+
+    private static Page skipped(int count) {
+        return count == 0
+                ? Page.empty()
+                : Page.of(Span.faint(Message.of(
+                        count == 1
+                                ? "– {0} more check is skipped until the earlier ones pass"
+                                : "– {0} more checks are skipped until the earlier ones pass",
+                        count)));
     }
 
     /** The claims and the outcome, for who has no prompt at which to go on. */

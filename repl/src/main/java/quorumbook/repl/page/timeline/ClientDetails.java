@@ -78,9 +78,9 @@ final class ClientDetails {
     }
 
     Optional<String> worker() {
-        return diagnostics.stream()
-                .filter(each -> each instanceof Event.ClientCreated || each instanceof Event.ThreadSeen)
-                .map(Event.Diagnostic::worker)
+        return all(Event.ClientCalled.class).stream()
+                .filter(each -> !each.call().is("report"))
+                .map(Event.ClientCalled::worker)
                 .findFirst();
     }
 }

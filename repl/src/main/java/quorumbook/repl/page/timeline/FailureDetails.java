@@ -48,6 +48,10 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         }
     }
 
+    public FailureDetails first(int count) {
+        return new FailureDetails(first(rows, count), worker);
+    }
+
     /** @param failure the indices of the events at which the check failed */
     public static FailureDetails of(History history, List<Integer> failure, Size size) {
         List<Event> events = history.withoutOutput().events();
@@ -125,8 +129,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         }
     }
 
-    private static List<String> first(List<String> texts, int count) {
-        return texts.subList(0, Math.min(count, texts.size()));
+    private static <T> List<T> first(List<T> all, int count) {
+        return all.subList(0, Math.min(count, all.size()));
     }
 
     /** The one that ended a call, and the last one that the program never saw. Without those, the last one that it printed. */

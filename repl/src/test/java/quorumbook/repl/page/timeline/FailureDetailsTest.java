@@ -39,6 +39,19 @@ class FailureDetailsTest {
     }
 
     @Test
+    void theLostConnectionOfAWorkerThatTheLabKilledIsNotShown() {
+        Instant at = Instant.EPOCH;
+        var lost = new ExceptionTrace("ConnectionLossException: KeeperErrorCode = ConnectionLoss", List.of());
+        List<Event> events = List.of(
+                new Event.Gone(at, "copy 1", "killed"),
+                new Event.Awaited(at, "copy 2", "the token", "3", "2", Optional.empty()),
+                new Event.Output(at, "copy 1", new OutputEntry(Kind.CALL, "", List.of(lost))));
+
+        assertThat(FailureDetails.of(new History(Given.from(1).done(), events), List.of(1), FailureDetails.Size.PAGE))
+                .isEqualTo(FailureDetails.NONE);
+    }
+
+    @Test
     void anExceptionThatTheVerdictNamesOnlyGetsItsLine() {
         assertThat(rows(called(2, Event.CallEnd.THREW), threw(1, Kind.CALL)))
                 .containsExactly("at|put(a.jsh:4): fail();");
