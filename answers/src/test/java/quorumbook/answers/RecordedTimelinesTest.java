@@ -56,7 +56,8 @@ class RecordedTimelinesTest {
                 .map(each -> new Break(each.check().claim(), report.evidence(each)))
                 .filter(each -> !each.events().isEmpty())
                 .toList();
-        if (!report.history().all(Event.Searched.class).isEmpty() || !OutputText.workers(report.history()).isEmpty()) {
+        if (!report.history().all(Event.Searched.class).isEmpty()
+                || !OutputText.workers(report.history()).isEmpty()) {
             assertThat(new PageWriter(Look.plain()).rows(Verdicts.brief(report, any -> List.of(100)), 80))
                     .as("the page of /check")
                     .hasSizeLessThanOrEqualTo(ROWS + 1);

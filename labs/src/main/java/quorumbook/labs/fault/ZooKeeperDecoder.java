@@ -132,7 +132,10 @@ final class ZooKeeperDecoder {
     private static String result(ClientRequest request, byte[] frame) throws IOException {
         return switch (request.operation()) {
             case "create" -> name(archive(frame, REPLY_BODY).readString("path"));
-            case "exists" -> Texts.of("found v{0}", read(new ExistsResponse(), frame, REPLY_BODY).getStat().getVersion());
+            case "exists" ->
+                Texts.of(
+                        "found v{0}",
+                        read(new ExistsResponse(), frame, REPLY_BODY).getStat().getVersion());
             case "getChildren" ->
                 new TreeSet<>(read(new GetChildrenResponse(), frame, REPLY_BODY).getChildren()).toString();
             case "getData" -> {

@@ -28,8 +28,8 @@ final class CallSteps {
         Set<List<String>> created = new HashSet<>();
         for (Event.ClientCalled event : calls) {
             ClientCall call = event.call();
-            boolean isFirstClient = call.operation().startsWith("new ")
-                    && created.add(List.of(event.worker(), call.operation()));
+            boolean isFirstClient =
+                    call.operation().startsWith("new ") && created.add(List.of(event.worker(), call.operation()));
             if (!isFirstClient && hasOwnStep(call)) {
                 steps.add(step(event, event.at(), text(call)));
             }
@@ -84,7 +84,8 @@ final class CallSteps {
                                 ? ""
                                 : "-" + each.getValue().getMax()))
                 .collect(Collectors.joining(" "));
-        return poll.times() == 1 && poll.details().equals(Integer.toString(poll.records().size()))
+        return poll.times() == 1
+                        && poll.details().equals(Integer.toString(poll.records().size()))
                 ? listed
                 : listed + " …";
     }

@@ -48,7 +48,9 @@ final class CommitFindings {
     /** Only one that skips a failed result; another does no harm by itself. */
     private Optional<Cause> outsideATransaction() {
         return commits.stream()
-                .filter(commit -> calls.settings(commit.worker, "transactional.id").findAny().isPresent())
+                .filter(commit -> calls.settings(commit.worker, "transactional.id")
+                        .findAny()
+                        .isPresent())
                 .filter(commit -> calls("send")
                         .anyMatch(send -> send.worker().equals(commit.worker)
                                 && send.call().state() == ClientCall.State.FAILED

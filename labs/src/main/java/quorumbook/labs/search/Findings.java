@@ -48,9 +48,11 @@ final class Findings {
         List<Step> marked = new ArrayList<>();
         for (int index = 0; index < steps.size(); index++) {
             Step step = steps.get(index);
-            marked.add(index == lastError || index == read || isAboutTheFailure(step) ? step.as(Role.RELATED, "") : step);
+            marked.add(
+                    index == lastError || index == read || isAboutTheFailure(step) ? step.as(Role.RELATED, "") : step);
         }
-        cause.ifPresent(found -> marked.set(found.index(), steps.get(found.index()).as(Role.CAUSE, found.note())));
+        cause.ifPresent(
+                found -> marked.set(found.index(), steps.get(found.index()).as(Role.CAUSE, found.note())));
         return marked;
     }
 
@@ -78,7 +80,9 @@ final class Findings {
                     && !sent.add(List.of(event.worker(), event.call().details()))
                     && values.isExpected(event.call().details())
                     && values.isSurplus(event.call().details())
-                    && calls.settings(event.worker(), "transactional.id").findAny().isEmpty()) {
+                    && calls.settings(event.worker(), "transactional.id")
+                            .findAny()
+                            .isEmpty()) {
                 return Optional.of(new Cause(index, Texts.of("your program sends this record a second time")));
             }
         }
@@ -111,7 +115,8 @@ final class Findings {
     private int lastRead(Step sign) {
         String path = sign.event() instanceof Event.Notified watch
                 ? watch.path()
-                : sign.event() instanceof Event.Requested request && request.operation().equals("exists")
+                : sign.event() instanceof Event.Requested request
+                                && request.operation().equals("exists")
                         ? request.path()
                         : "";
         return IntStream.range(0, path.isEmpty() ? 0 : steps.size())

@@ -78,7 +78,8 @@ final class Shortening {
             return Optional.of(step.text() + " " + step.reply());
         }
         if (step.event() instanceof Event.ClientCalled event && event.call().is("send")) {
-            return Optional.of(step.at().equals(event.at()) ? "send" : event.call().errorType());
+            return Optional.of(
+                    step.at().equals(event.at()) ? "send" : event.call().errorType());
         }
         return step.event() instanceof Event.Reported report && report.what().equals("processed")
                 ? Optional.of(report.what())
@@ -96,15 +97,16 @@ final class Shortening {
         SortedSet<Integer> kept = new TreeSet<>(indices(step -> step.role() == Role.CAUSE));
         kept.add(steps.size() - 1);
         List<Integer> disturbances = indices(step -> step.kind() == Kind.DISTURBANCE);
-        List<Integer> anchors = Stream.concat(disturbances.stream().limit(2), kept.stream()).toList();
+        List<Integer> anchors =
+                Stream.concat(disturbances.stream().limit(2), kept.stream()).toList();
         List<Integer> allRelated = indices(step -> step.role() == Role.RELATED);
         List<Integer> related = allRelated.subList(Math.max(0, allRelated.size() - MAX_RELATED), allRelated.size());
         int setUp = disturbances.isEmpty() ? 0 : disturbances.get(0) - MAX_LEAD_IN;
         List<Integer> candidates = IntStream.range(0, steps.size())
                 .boxed()
                 .sorted(Comparator.comparing((Integer index) -> index < setUp && !related.contains(index))
-                        .thenComparingInt(index -> Math.min(
-                                distance(anchors, index), 1 + RELATED_DISTANCE * distance(related, index))))
+                        .thenComparingInt(index ->
+                                Math.min(distance(anchors, index), 1 + RELATED_DISTANCE * distance(related, index))))
                 .toList();
         for (int index : candidates) {
             if (kept.add(index) && withGaps(kept).size() > rows) {
@@ -115,7 +117,10 @@ final class Shortening {
     }
 
     private int distance(List<Integer> anchors, int index) {
-        return anchors.stream().mapToInt(anchor -> Math.abs(anchor - index)).min().orElse(steps.size());
+        return anchors.stream()
+                .mapToInt(anchor -> Math.abs(anchor - index))
+                .min()
+                .orElse(steps.size());
     }
 
     private List<Step> withGaps(SortedSet<Integer> kept) {

@@ -19,11 +19,7 @@ public final class WorkerNames {
             "worker {0}");
 
     private static final List<String> WORDS = List.of(
-            Texts.of("client"),
-            Texts.of("publisher"),
-            Texts.of("reader"),
-            Texts.of("replacement"),
-            Texts.of("writer"));
+            Texts.of("client"), Texts.of("publisher"), Texts.of("reader"), Texts.of("replacement"), Texts.of("writer"));
 
     private WorkerNames() {}
 

@@ -17,8 +17,8 @@ import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample.Step;
 
 class CounterexampleTest {
-    private final List<Event> events = new ArrayList<>(
-            List.of(new Event.Searched(Instant.EPOCH, List.of(new Event.SearchedCase("s1", Event.CaseOutcome.FAILED)))));
+    private final List<Event> events = new ArrayList<>(List.of(
+            new Event.Searched(Instant.EPOCH, List.of(new Event.SearchedCase("s1", Event.CaseOutcome.FAILED)))));
     private final List<Event> diagnostics = new ArrayList<>();
     private int second;
 
@@ -82,7 +82,8 @@ class CounterexampleTest {
 
         assertThat(failWith("x", "y").steps())
                 .filteredOn(step -> step.kind() == Counterexample.Kind.REQUEST)
-                .extracting(step -> step.text() + step.source().map(line -> " at " + line.line()).orElse(""))
+                .extracting(step -> step.text()
+                        + step.source().map(line -> " at " + line.line()).orElse(""))
                 .containsExactly(
                         "commitSync p0=1 at 7",
                         "auto commit p0=2",

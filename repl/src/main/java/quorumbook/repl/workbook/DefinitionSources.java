@@ -26,12 +26,12 @@ final class DefinitionSources {
         wanted.entrySet()
                 .removeIf(file -> file.getKey().isEmpty()
                         || definitions.stream()
-                                .noneMatch(each -> LessonDefinitions.isWrittenIn(
-                                        file.getValue(), each.replace("\r\n", "\n"))));
+                                .noneMatch(each ->
+                                        LessonDefinitions.isWrittenIn(file.getValue(), each.replace("\r\n", "\n"))));
         for (Path copy : copies()) {
             if (!wanted.containsKey(name(copy))) {
                 Files.delete(copy);
-            } else if (wanted.get(name(copy)).equals(StoredFile.text(copy))) {
+            } else if (StoredFile.text(copy).equals(wanted.get(name(copy)))) {
                 wanted.remove(name(copy));
             }
         }

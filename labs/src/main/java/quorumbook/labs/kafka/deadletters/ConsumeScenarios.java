@@ -181,7 +181,8 @@ final class ConsumeScenarios {
             append(PARTITIONS);
             run.step(
                     "consumer 2 starts; the committed offsets are {0}",
-                    () -> group.member("consumer 2").start(consume), WorkerGroup.byPartition(group.committed(topic, PARTITIONS)));
+                    () -> group.member("consumer 2").start(consume),
+                    WorkerGroup.byPartition(group.committed(topic, PARTITIONS)));
             awaitCommitted(() -> false);
         }
         return this;

@@ -211,7 +211,8 @@ final class ConvertScenarios {
         append();
         run.step(
                 "its replacement starts; the committed offsets are {0}",
-                () -> group.member("replacement").start(convert), WorkerGroup.byPartition(group.committed(input, PARTITIONS)));
+                () -> group.member("replacement").start(convert),
+                WorkerGroup.byPartition(group.committed(input, PARTITIONS)));
         return awaitCommitted();
     }
 

@@ -72,8 +72,7 @@ public final class Verdicts {
         return page;
     }
 
-    private static Page brief(
-            Report report, Function<Judged, List<Integer>> moments, int exampleRows, int detailRows) {
+    private static Page brief(Report report, Function<Judged, List<Integer>> moments, int exampleRows, int detailRows) {
         Page.Writing page = Page.writing();
         Optional<Judged> first = report.judged().stream()
                 .filter(each ->
@@ -93,13 +92,16 @@ public final class Verdicts {
         }
         for (Judged judged : listed) {
             if (first.equals(Optional.of(judged))) {
-                FailureDetails details = details(report, judged, FailureDetails.Size.SCREEN).first(detailRows);
+                FailureDetails details =
+                        details(report, judged, FailureDetails.Size.SCREEN).first(detailRows);
                 claim(page, report, judged);
                 reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
                 show(page, example);
                 shortened |= !example.equals(example(report, judged, ExampleText.PAGE_ROWS))
                         || details.rows().size()
-                                < details(report, judged, FailureDetails.Size.PAGE).rows().size();
+                                < details(report, judged, FailureDetails.Size.PAGE)
+                                        .rows()
+                                        .size();
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
             } else {
@@ -199,11 +201,13 @@ public final class Verdicts {
     private static void show(Page.Writing page, ExampleText example) {
         for (ExampleText.Line line : example.lines()) {
             page.verbatim(
-                    line.role() == Counterexample.Role.CAUSE ? Tone.BAD : switch (line.kind()) {
-                        case DISTURBANCE -> Tone.WARNING;
-                        case SCENARIO, GAP -> Tone.FAINT;
-                        case REQUEST, PROGRAM, CALL -> Tone.PLAIN;
-                    },
+                    line.role() == Counterexample.Role.CAUSE
+                            ? Tone.BAD
+                            : switch (line.kind()) {
+                                case DISTURBANCE -> Tone.WARNING;
+                                case SCENARIO, GAP -> Tone.FAINT;
+                                case REQUEST, PROGRAM, CALL -> Tone.PLAIN;
+                            },
                     line.text());
         }
     }

@@ -37,7 +37,8 @@ final class ClientDetails {
         return ClientText.settings(
                 created.isEmpty()
                         ? history.all(Event.ClientCreated.class).stream()
-                                .filter(each -> workers.contains(each.worker()) && each.at().isBefore(failure.at()))
+                                .filter(each -> workers.contains(each.worker())
+                                        && each.at().isBefore(failure.at()))
                                 .toList()
                         : created,
                 history.given());
@@ -69,7 +70,8 @@ final class ClientDetails {
         Map<ThreadState, List<String>> workers = new LinkedHashMap<>();
         all(Event.ThreadSeen.class).stream()
                 .filter(each -> !each.thread().frames().isEmpty())
-                .filter(each -> !(failure instanceof Event.Called call) || call.worker().equals(each.worker()))
+                .filter(each ->
+                        !(failure instanceof Event.Called call) || call.worker().equals(each.worker()))
                 .forEach(each -> workers.computeIfAbsent(each.thread(), any -> new ArrayList<>())
                         .add(OutputText.worker(each.worker())));
         return workers.entrySet().stream()

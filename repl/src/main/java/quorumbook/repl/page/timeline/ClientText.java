@@ -23,8 +23,8 @@ final class ClientText {
 
     /** One text for each distinct client. Workers are named if their clients of one type differ. */
     static List<String> settings(List<Event.ClientCreated> clients, Given given) {
-        boolean transactional =
-                clients.stream().anyMatch(each -> each.client().value("transactional.id").isPresent());
+        boolean transactional = clients.stream()
+                .anyMatch(each -> each.client().value("transactional.id").isPresent());
         long groups = clients.stream()
                 .flatMap(each -> each.client().value("group.id").stream())
                 .distinct()
@@ -42,13 +42,17 @@ final class ClientText {
                     .toList();
             if (!shown.isEmpty() || each.client().type() != ClientSettings.Type.ADMIN) {
                 byType.computeIfAbsent(each.client().type(), type -> new LinkedHashMap<>())
-                        .putIfAbsent(shown.isEmpty() ? Message.of("the default settings") : Texts.join(", ", shown), each);
+                        .putIfAbsent(
+                                shown.isEmpty() ? Message.of("the default settings") : Texts.join(", ", shown), each);
             }
         }
         List<String> texts = new ArrayList<>();
-        byType.values().forEach(ofType -> ofType.forEach((text, first) -> texts.add(ofType.size() == 1
-                ? Message.of("{0}: {1}", name(first.client().type()), text)
-                : Message.of("{0} of {1}: {2}", name(first.client().type()), first.worker(), text))));
+        byType.values()
+                .forEach(ofType -> ofType.forEach((text, first) -> texts.add(
+                        ofType.size() == 1
+                                ? Message.of("{0}: {1}", name(first.client().type()), text)
+                                : Message.of(
+                                        "{0} of {1}: {2}", name(first.client().type()), first.worker(), text))));
         return texts;
     }
 
@@ -88,7 +92,8 @@ final class ClientText {
     static List<String> summary(List<Event.ClientCalled> calls) {
         Map<ClientCall.Key, Event.ClientCalled> similar = new LinkedHashMap<>();
         calls.forEach(each -> similar.merge(each.call().similarity(), each, Event.ClientCalled::followedBy));
-        boolean isPartial = calls.stream().mapToLong(each -> each.call().times()).sum() >= MAX_CALLS / 2;
+        boolean isPartial =
+                calls.stream().mapToLong(each -> each.call().times()).sum() >= MAX_CALLS / 2;
         return similar.values().stream()
                 .map(Event.ClientCalled::call)
                 .sorted(Comparator.comparing(call -> call.state() != ClientCall.State.FAILED))
@@ -100,7 +105,8 @@ final class ClientText {
     }
 
     static String call(ClientCall call) {
-        String text = OutputText.cut(call.operation() + " " + call.details(), Integer.MAX_VALUE).strip();
+        String text = OutputText.cut(call.operation() + " " + call.details(), Integer.MAX_VALUE)
+                .strip();
         String once = outcome(call, located(call, text));
         return call.times() == 1 ? once : Message.of("{0} × {1}", call.times(), once);
     }

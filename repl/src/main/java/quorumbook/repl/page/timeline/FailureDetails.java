@@ -63,18 +63,21 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         if (last < history.lastNoted(History.TRIAL).orElse(0)) {
             return NONE;
         }
-        Instant phaseEnd = phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
+        Instant phaseEnd =
+                phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
         Instant phaseBegin = phases(events.subList(0, last)).reduce(Instant.MIN, (earlier, later) -> later);
         Optional<Counterexample> example = Counterexample.at(history, failure);
         // A case has workers of its own, whatever their names.
         List<Event.Output> output = history.all(Event.Output.class).stream()
-                .filter(event -> event.at().isBefore(phaseEnd) && (example.isEmpty() || event.at().isAfter(phaseBegin)))
+                .filter(event -> event.at().isBefore(phaseEnd)
+                        && (example.isEmpty() || event.at().isAfter(phaseBegin)))
                 .toList();
         ClientDetails clients = new ClientDetails(
                 history,
                 events.get(last),
                 history.all(Event.Diagnostic.class).stream()
-                        .filter(event -> event.at().isAfter(phaseBegin) && event.at().isBefore(phaseEnd))
+                        .filter(event ->
+                                event.at().isAfter(phaseBegin) && event.at().isBefore(phaseEnd))
                         .toList());
         List<Event.Output> exceptions = exceptions(output, history.part(0, last + 1), size);
         List<Event.Output> printed = lastPrinted(output, size);
@@ -135,7 +138,8 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
 
     /** The one that ended a call, and the last one that the program never saw. Without those, the last one that it printed. */
     private static List<Event.Output> exceptions(List<Event.Output> all, History untilFailure, Size size) {
-        List<Event.Output> output = all.stream().filter(each -> !isOfAVictim(each, untilFailure)).toList();
+        List<Event.Output> output =
+                all.stream().filter(each -> !isOfAVictim(each, untilFailure)).toList();
         List<Event.Output> unhandled = Stream.concat(
                         last(output, Set.of(Kind.CALL)).filter(thrown -> !returnedSince(thrown, untilFailure)).stream(),
                         last(output, Set.of(Kind.CALLBACK, Kind.THREAD, Kind.TASK)).stream())
@@ -146,8 +150,10 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
 
     /** Whether the lab has killed that worker, and the exception says no more than that its connection or session is gone. */
     private static boolean isOfAVictim(Event.Output thrown, History history) {
-        return thrown.entry().exception().stream().anyMatch(trace -> CUT_OFF.matcher(trace.headline()).find())
-                && history.all(Event.Gone.class).stream().anyMatch(gone -> gone.client().equals(thrown.worker()));
+        return thrown.entry().exception().stream()
+                        .anyMatch(trace -> CUT_OFF.matcher(trace.headline()).find())
+                && history.all(Event.Gone.class).stream()
+                        .anyMatch(gone -> gone.client().equals(thrown.worker()));
     }
 
     /** Then the trial has accepted the exception. */

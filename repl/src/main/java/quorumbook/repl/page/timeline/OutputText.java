@@ -51,7 +51,8 @@ public final class OutputText {
             facts = ClientText.settings(List.of(created), given).stream();
         } else if (event instanceof Event.ClientCalled called && !called.call().is("report")) {
             facts = Stream.of(ClientText.call(called.call()));
-        } else if (event instanceof Event.ThreadSeen seen && !seen.thread().frames().isEmpty()) {
+        } else if (event instanceof Event.ThreadSeen seen
+                && !seen.thread().frames().isEmpty()) {
             facts = Stream.of(ClientText.thread(Message.of("a thread at the end"), seen.thread(), Integer.MAX_VALUE));
         }
         return facts.map(fact -> Message.of("[{0}]", fact)).toList();

@@ -68,7 +68,8 @@ class ExampleTextTest {
     void shortenedNamesStillDifferAndKeepTheirNumberAndTheirWatch() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
-            List<String> prefixes = Stream.generate(() -> prefix(random)).distinct().limit(4).toList();
+            List<String> prefixes =
+                    Stream.generate(() -> prefix(random)).distinct().limit(4).toList();
             int number = random.nextInt(random.nextBoolean() ? 10 : 5_000);
             String parent = "/locks-4f2a-1-17" + "/deep".repeat(random.nextInt(12));
             List<Event> steps = prefixes.stream()
