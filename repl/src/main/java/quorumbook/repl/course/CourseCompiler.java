@@ -140,7 +140,7 @@ final class CourseCompiler {
                 .orElse(1);
         return new CourseException(
                 "%s:%d: the exercise cannot be created: %s. Correct that line."
-                        .formatted(source(name, sources), line, cause),
+                        .formatted(source(name, sources), line, cause.toString().replaceFirst("\\.$", "")),
                 cause);
     }
 

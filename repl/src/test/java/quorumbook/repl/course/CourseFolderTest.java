@@ -132,6 +132,7 @@ class CourseFolderTest {
                 "shop/opening/Opening.java | shop/opening | zookeeper/tree | Opening.java:11: zookeeper/tree is the id of a built-in",
                 "shop/opening/Opening.java | shop/opening | shop/opens | Opening.java:11: the exercise is named shop/opens",
                 "shop/opening/Opening.java | apples-are-stocked | shop-is-open | two checks have the id 'shop-is-open'",
+                "shop/tickets/Tickets.java | program(2, UNIQUE) | program(2) | Add it to program(…). Correct that line.",
                 "shop/opening/Opening.java | public Opening() | Opening() | Make the class public"
             })
     void namesTheFileAndLineOfAMistake(String file, String before, String after, String message) throws IOException {
