@@ -10,9 +10,11 @@ import java.util.function.Function;
 import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -33,6 +35,8 @@ public final class Verdicts {
     private static final int SCREEN_ROWS = 22;
 
     private static final int MIN_EXAMPLE_ROWS = 4;
+    private static final int MAX_DETAIL_ROWS = 12;
+    private static final int MIN_DETAIL_ROWS = 1;
 
     private Verdicts() {}
 
@@ -54,16 +58,21 @@ public final class Verdicts {
      * were skipped are only counted.
      */
     public static Page brief(Report report, Function<Judged, List<Integer>> moments) {
-        int rows = ExampleText.SCREEN_ROWS;
-        Page page = brief(report, moments, rows);
-        while (rows > MIN_EXAMPLE_ROWS
-                && new PageWriter(Look.plain()).rows(page, COLUMNS).size() > SCREEN_ROWS) {
-            page = brief(report, moments, --rows);
+        int exampleRows = ExampleText.SCREEN_ROWS;
+        int detailRows = MAX_DETAIL_ROWS;
+        Page page = brief(report, moments, exampleRows, detailRows);
+        while (new PageWriter(Look.plain()).rows(page, COLUMNS).size() > SCREEN_ROWS && detailRows > MIN_DETAIL_ROWS) {
+            if (exampleRows > MIN_EXAMPLE_ROWS) {
+                exampleRows--;
+            } else {
+                detailRows--;
+            }
+            page = brief(report, moments, exampleRows, detailRows);
         }
         return page;
     }
 
-    private static Page brief(Report report, Function<Judged, List<Integer>> moments, int exampleRows) {
+    private static Page brief(Report report, Function<Judged, List<Integer>> moments, int exampleRows, int detailRows) {
         Page.Writing page = Page.writing();
         Optional<Judged> first = report.judged().stream()
                 .filter(each ->
@@ -83,10 +92,16 @@ public final class Verdicts {
         }
         for (Judged judged : listed) {
             if (first.equals(Optional.of(judged))) {
-                FailureDetails details = details(report, judged, FailureDetails.Size.SCREEN);
+                FailureDetails details =
+                        details(report, judged, FailureDetails.Size.SCREEN).first(detailRows);
                 claim(page, report, judged);
                 reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
                 show(page, example);
+                shortened |= !example.equals(example(report, judged, ExampleText.PAGE_ROWS))
+                        || details.rows().size()
+                                < details(report, judged, FailureDetails.Size.PAGE)
+                                        .rows()
+                                        .size();
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
             } else {
@@ -94,17 +109,21 @@ public final class Verdicts {
                 shortened |= !(judged.verdict() instanceof Verdict.Pass);
             }
         }
-        if (skipped > 0) {
-            page.line(Span.faint(Message.of(
-                    skipped == 1
-                            ? "– {0} more check is skipped until the earlier ones pass"
-                            : "– {0} more checks are skipped until the earlier ones pass",
-                    skipped)));
-        }
+        page.page(skipped(skipped));
         if (shortened) {
             page.line(Span.code("/check details"), Span.faint(" shows every reason, without checking again."));
         }
         return page.page(caseCount(report)).gap().page(closing(report)).done();
+    }
+
+    private static Page skipped(int count) {
+        return count == 0
+                ? Page.empty()
+                : Page.of(Span.faint(Message.of(
+                        count == 1
+                                ? "– {0} more check is skipped until the earlier ones pass"
+                                : "– {0} more checks are skipped until the earlier ones pass",
+                        count)));
     }
 
     /** The claims and the outcome, for who has no prompt at which to go on. */
@@ -134,7 +153,7 @@ public final class Verdicts {
                     || !judged.verdict().equals(all.get(index + 1).verdict())) {
                 FailureDetails details = details(report, judged, FailureDetails.Size.PAGE);
                 reasons(page, advised.apply(judged, details), shown.add(details) ? details : FailureDetails.NONE);
-                show(page, example(report, judged, ExampleText.SCREEN_ROWS));
+                show(page, example(report, judged, ExampleText.PAGE_ROWS));
             }
         }
         return page.page(caseCount(report)).done();
@@ -182,11 +201,13 @@ public final class Verdicts {
     private static void show(Page.Writing page, ExampleText example) {
         for (ExampleText.Line line : example.lines()) {
             page.verbatim(
-                    switch (line.kind()) {
-                        case DISTURBANCE -> Tone.WARNING;
-                        case SCENARIO, GAP -> Tone.FAINT;
-                        case REQUEST, PROGRAM -> Tone.PLAIN;
-                    },
+                    line.role() == Counterexample.Role.CAUSE
+                            ? Tone.BAD
+                            : switch (line.kind()) {
+                                case DISTURBANCE -> Tone.WARNING;
+                                case SCENARIO, GAP -> Tone.FAINT;
+                                case REQUEST, PROGRAM, CALL -> Tone.PLAIN;
+                            },
                     line.text());
         }
     }
@@ -202,8 +223,24 @@ public final class Verdicts {
         page.indented(
                 2,
                 mark(report, judged),
-                Span.plain(Message.of(" {0}  ", claim(report, judged))),
+                Span.plain(Message.of(" {0}  ", heading(report, judged))),
                 Span.faint(judged.check().id()));
+    }
+
+    /** The claim alone would say that the program did the opposite, such as writing a duplicate. */
+    private static String heading(Report report, Judged judged) {
+        String claim = claim(report, judged);
+        return callThatThrew(report, judged)
+                .map(call -> Message.of("{0} threw an exception in the check \"{1}\"", call.method(), claim))
+                .orElse(claim);
+    }
+
+    /** The call whose exception has ended the trial, if that is why the check failed. */
+    public static Optional<Event.Called> callThatThrew(Report report, Judged judged) {
+        return report.evidence(judged).stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> last instanceof Event.Called call && call.end() == Event.CallEnd.THREW)
+                .map(Event.Called.class::cast);
     }
 
     private static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
