@@ -2,6 +2,7 @@
 /predict reads no
 
 boolean has(String log, String id) throws Exception {
+    zk.sync(log);
     for (String entry : zk.getChildren(log, false)) {
         if (id.equals(new String(zk.getData(log + "/" + entry, false, null)))) return true;
     }

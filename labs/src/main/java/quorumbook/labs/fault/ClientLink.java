@@ -34,12 +34,12 @@ public final class ClientLink implements AutoCloseable {
     private record Disturbance(String words, Function<FrameRules, Optional<String>> bite) {}
 
     private final NodeId node;
-    private final Endpoint target;
     private final ServerSocket door;
     private final FrameRules rules = new FrameRules();
     private final Function<FrameRules, Conversation> conversation;
     private final AtomicLong refusals = new AtomicLong();
     private final AtomicLong accepted = new AtomicLong();
+    private volatile Endpoint target;
     private volatile boolean disconnected;
     // Guarded by this.
     private final List<ClientConnection> connections = new ArrayList<>();
@@ -88,6 +88,13 @@ public final class ClientLink implements AutoCloseable {
             pass();
             throw e;
         }
+    }
+
+    /** Closes all connections, and leads new ones to another server of the same ensemble, as a load balancer may. */
+    public void redirect(Endpoint server) {
+        requireZooKeeper("sessions of ");
+        target = server;
+        hangUpAll();
     }
 
     /** Hangs up on everybody, and from now on on whoever calls to go on with that session. ZooKeeper's alone. */
@@ -305,7 +312,8 @@ public final class ClientLink implements AutoCloseable {
         Socket called = new Socket();
         try {
             if (!rules.isCut() && !disconnected) {
-                called.connect(new InetSocketAddress(target.host(), target.port()), (int) PATIENCE.toMillis());
+                Endpoint server = target;
+                called.connect(new InetSocketAddress(server.host(), server.port()), (int) PATIENCE.toMillis());
                 ClientConnection connection = new ClientConnection(caller, called, rules, conversation.apply(rules));
                 add(connection);
                 return;

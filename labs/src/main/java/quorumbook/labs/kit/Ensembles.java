@@ -1,6 +1,7 @@
 package quorumbook.labs.kit;
 
 import java.time.Duration;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
@@ -8,6 +9,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.Settling;
@@ -16,6 +18,8 @@ import quorumbook.labs.probe.EnsembleProbe;
 /** Steps that bring an ensemble into a known state. They open no session, so they add no transaction. */
 public final class Ensembles {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    private static final Pattern OUTSTANDING = Pattern.compile("Outstanding: [1-9]");
 
     private Ensembles() {}
 
@@ -41,6 +45,11 @@ public final class Ensembles {
                 .flatMap(Observation::leader)
                 .orElseThrow(() ->
                         new ClusterException("The servers have not elected a leader. /cluster shows their roles."));
+    }
+
+    /** Whether the server has taken a request from a client, and has not answered it yet. */
+    public static boolean hasOutstandingRequest(Cluster cluster, NodeId server) {
+        return OUTSTANDING.matcher(FourLetterWords.ask("srvr", server, cluster.client(server), TIMEOUT)).find();
     }
 
     /**

@@ -11,6 +11,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Subtree;
@@ -28,12 +29,18 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     /** More than the usual limits of 3, 5, 10 and 20 attempts. */
     private static final int LOSSES = 22;
 
-    private static final String ID = "order-1";
+    static final String ID = "order-1";
 
     /** Both contain {@link #ID}, which exposes a search for a part of a name or a value. */
     private static final String EARLIER_ID = "order-10";
 
     private static final String RIVAL_ID = "reorder-1";
+
+    /** For a case in which the leader may have changed. A new session sees all writes so far. */
+    static AppendScenarios withCurrentLeader(Trial trial) throws Exception {
+        NodeId leader = Ensembles.awaitLeader(trial.cluster());
+        return new AppendScenarios(leader, trial.client(trial.cluster().client(leader).toString()));
+    }
 
     Search search() {
         return QuorumLoss.WAITS.holdsWhen("append is tried with lost connections", this::emptyLog, this::busyLog);
@@ -77,22 +84,22 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         }
     }
 
-    private String createLog(Case run) throws Exception {
+    String createLog(Case run) throws Exception {
         return reader.create(
                 run.unique(run.given("log")), new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    private Worker worker(Case run, String name) {
+    Worker worker(Case run, String name) {
         Worker worker = run.worker(name);
         return worker.connectTo(new Reach(worker.link(leader).endpoint().toString(), ""));
     }
 
-    private void expectOnce(Case run, String log, String id) throws Exception {
+    void expectOnce(Case run, String log, String id) throws Exception {
         List<Znode> entries = new Subtree(TreeWalk.see(reader, log, run.bench().clock()))
                 .children().stream().filter(entry -> entry.data().equals(id)).toList();
         Claim afterLoss = entries.isEmpty() ? QuorumLoss.WAITS : QuorumLoss.STORED_ONCE;
         run.charge(
-                run.wasDisturbed() ? afterLoss : QuorumLoss.WORKS,
+                run.wasDisconnected() ? afterLoss : QuorumLoss.WORKS,
                 () -> run.expect(
                         entries.size() == 1,
                         "the log has one entry for {0} once append has returned",

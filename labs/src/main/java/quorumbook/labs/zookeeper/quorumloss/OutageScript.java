@@ -94,7 +94,7 @@ final class OutageScript {
         trial.bench().note(see(nextReader, log));
         if (survivedOutage()) {
             trial.closeWorkers();
-            trial.search(new AppendScenarios(next, nextReader).search());
+            trial.search(new AppendScenarios(next, nextReader).search(), LaggingFollowerScenario.search());
         }
     }
 
@@ -138,6 +138,10 @@ final class OutageScript {
     }
 
     private NodeId follower(NodeId leader, int index) {
+        return follower(cluster, leader, index);
+    }
+
+    static NodeId follower(Cluster cluster, NodeId leader, int index) {
         return cluster.spec().nodes().stream()
                 .map(NodeSpec::id)
                 .filter(server -> !server.equals(leader))

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -21,7 +20,6 @@ import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Ensembles;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
-import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.program.Reach;
 
 /**
@@ -33,8 +31,6 @@ import quorumbook.labs.program.Reach;
  */
 record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
     private static final String MISSING = "null";
-    private static final Pattern OUTSTANDING = Pattern.compile("Outstanding: [1-9]");
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INTERVAL = Duration.ofMillis(50);
     /** A request that the follower answers by itself is not outstanding for so many intervals in a row. */
     private static final int LOOKS = 4;
@@ -161,9 +157,7 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper witness) {
                 Worker.CALL_TIMEOUT,
                 INTERVAL,
                 () -> {
-                    boolean waits = OUTSTANDING
-                            .matcher(FourLetterWords.ask("srvr", follower, cluster.client(follower), TIMEOUT))
-                            .find();
+                    boolean waits = Ensembles.hasOutstandingRequest(cluster, follower);
                     return inARow.updateAndGet(count -> waits ? count + 1 : 0);
                 },
                 count -> count >= LOOKS || reader.end().isPresent());

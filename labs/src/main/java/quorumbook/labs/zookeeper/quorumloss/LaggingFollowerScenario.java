@@ -1,0 +1,106 @@
+package quorumbook.labs.zookeeper.quorumloss;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import quorumbook.labs.Patience;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.ClientRequest;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.RequestKind;
+import quorumbook.labs.kit.Call;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Ensembles;
+import quorumbook.labs.kit.Search;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.program.Halt;
+
+/**
+ * The client loses its connection to the leader during a write, and reconnects to a follower that lacks it. An isolated follower would
+ * not let the session in, and one that does has received all earlier commits. So the commit itself is delayed, by pausing the other two.
+ */
+final class LaggingFollowerScenario {
+    /** After {@code syncLimit} ticks the leader steps down, and the follower closes its connections. */
+    private static final Duration MAX_LAG = Duration.ofSeconds(2);
+
+    private final Case run;
+    private final Cluster cluster;
+    private final AppendScenarios before;
+    private final Worker client;
+    private final CompletableFuture<ClientRequest> firstWrite = new CompletableFuture<>();
+    private final Halt heldWrite = new Halt();
+    private volatile boolean waitsForLeader;
+
+    private LaggingFollowerScenario(Case run) throws Exception {
+        this.run = run;
+        this.cluster = run.cluster();
+        this.before = AppendScenarios.withCurrentLeader(run);
+        this.client = before.worker(run, "client 1");
+    }
+
+    static Search search() {
+        return QuorumLoss.WAITS.holdsWhen("append reconnects to a follower that lags", run -> new LaggingFollowerScenario(run).append())
+                .parallelism(1);
+    }
+
+    private void append() throws Exception {
+        String log = before.createLog(run);
+        run.disturbAlways(
+                client,
+                Disturbance.changeAt("two followers pause, so the leader cannot commit the next write yet", write -> {
+                            firstWrite.complete(write);
+                            heldWrite.standStill();
+                        })
+                        .beforeRequest()
+                        .where(this::isFirstWrite));
+        client.start(Call.of("append", log, AppendScenarios.ID));
+        try {
+            if (run.bench().patience().holds(Worker.CALL_TIMEOUT, () -> firstWrite.isDone() || hasEnded())
+                    && firstWrite.isDone()) {
+                run.during(new Fault.Pause(follower(0)), () -> run.during(new Fault.Pause(follower(1)), this::lag));
+            }
+        } finally {
+            heldWrite.goOn();
+        }
+        Ensembles.awaitLeader(cluster);
+        client.awaitReturn();
+        run.stopDisturbing();
+        AppendScenarios.withCurrentLeader(run).expectOnce(run, log, AppendScenarios.ID);
+    }
+
+    /** It sees each request before the server does, so it also notes the later ones that wait for the leader. */
+    private boolean isFirstWrite(ClientRequest request) {
+        boolean writes = request.is(RequestKind.WRITE);
+        if (firstWrite.isDone() && (writes || request.operation().equals("sync"))) {
+            waitsForLeader = true;
+        }
+        return writes && !firstWrite.isDone();
+    }
+
+    /** Returns when the program's next request waits for the leader, as a write or a sync does. */
+    private void lag() throws Exception {
+        Patience patience = run.bench().patience();
+        ClientLink link = client.link(before.leader());
+        NodeId lagging = follower(2);
+        heldWrite.goOn();
+        patience.holds(MAX_LAG, () -> Ensembles.hasOutstandingRequest(cluster, before.leader()));
+        waitsForLeader = false;
+        run.step("your {0} reaches the leader, which logs it", () -> {}, firstWrite.get().operation());
+        run.step(
+                "the connection is lost, and the client reconnects to {0}",
+                () -> link.redirect(cluster.client(lagging)),
+                lagging);
+        patience.holds(MAX_LAG, () -> waitsForLeader || hasEnded());
+        run.step("the followers resume, and the leader commits what it has logged", () -> {});
+    }
+
+    private boolean hasEnded() {
+        return client.end().isPresent();
+    }
+
+    private NodeId follower(int index) {
+        return OutageScript.follower(cluster, before.leader(), index);
+    }
+}
