@@ -49,7 +49,9 @@ public final class Ensembles {
 
     /** Whether the server has taken a request from a client, and has not answered it yet. */
     public static boolean hasOutstandingRequest(Cluster cluster, NodeId server) {
-        return OUTSTANDING.matcher(FourLetterWords.ask("srvr", server, cluster.client(server), TIMEOUT)).find();
+        return OUTSTANDING
+                .matcher(FourLetterWords.ask("srvr", server, cluster.client(server), TIMEOUT))
+                .find();
     }
 
     /**

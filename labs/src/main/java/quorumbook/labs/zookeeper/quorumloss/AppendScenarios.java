@@ -39,7 +39,8 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     /** For a case in which the leader may have changed. A new session sees all writes so far. */
     static AppendScenarios withCurrentLeader(Trial trial) throws Exception {
         NodeId leader = Ensembles.awaitLeader(trial.cluster());
-        return new AppendScenarios(leader, trial.client(trial.cluster().client(leader).toString()));
+        return new AppendScenarios(
+                leader, trial.client(trial.cluster().client(leader).toString()));
     }
 
     Search search() {

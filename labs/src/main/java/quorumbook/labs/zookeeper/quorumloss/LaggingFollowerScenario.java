@@ -41,7 +41,9 @@ final class LaggingFollowerScenario {
     }
 
     static Search search() {
-        return QuorumLoss.WAITS.holdsWhen("append reconnects to a follower that lags", run -> new LaggingFollowerScenario(run).append())
+        return QuorumLoss.WAITS
+                .holdsWhen(
+                        "append reconnects to a follower that lags", run -> new LaggingFollowerScenario(run).append())
                 .parallelism(1);
     }
 
@@ -87,11 +89,12 @@ final class LaggingFollowerScenario {
         heldWrite.goOn();
         patience.holds(MAX_LAG, () -> Ensembles.hasOutstandingRequest(cluster, before.leader()));
         waitsForLeader = false;
-        run.step("your {0} reaches the leader, which logs it", () -> {}, firstWrite.get().operation());
+        run.step(
+                "your {0} reaches the leader, which logs it",
+                () -> {}, firstWrite.get().operation());
         run.step(
                 "the connection is lost, and the client reconnects to {0}",
-                () -> link.redirect(cluster.client(lagging)),
-                lagging);
+                () -> link.redirect(cluster.client(lagging)), lagging);
         patience.holds(MAX_LAG, () -> waitsForLeader || hasEnded());
         run.step("the followers resume, and the leader commits what it has logged", () -> {});
     }
