@@ -28,6 +28,11 @@
             @if(!moments.isEmpty())
                 <div class="where"><dt>${Texts.of("where")}</dt><dd>@for(var each : ForSupport.of(moments))${each.isFirst() ? "" : ", "}<a href="#${part.anchor(each.get())}">${Texts.of("moment {0}", each.get())}</a>@endfor</dd></div>
             @endif
+            !{var link = part.failureLink(check).orElse("");}
+            @if(!link.isEmpty())
+                <%-- Browsers open a data address only as a download. --%>
+                <div class="where"><dt></dt><dd><a href="${link}" download="${link.startsWith("data:") ? check.id() + ".html" : null}">${Texts.of("Step through the failing case")}</a></dd></div>
+            @endif
             @if(!hint.isEmpty())
                 <div class="hint"><dt>${Texts.of("hint")}</dt><dd>@for(var span : HintWords.of(hint))@if(span.isCode())<code>${span.text()}</code>@else${span.text()}@endif@endfor</dd></div>
             @endif

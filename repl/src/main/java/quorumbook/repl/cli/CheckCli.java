@@ -143,7 +143,7 @@ final class CheckCli implements Callable<Integer> {
             if (written.isPresent()) {
                 target = written.get();
                 AtomicFiles.write(target, failure.orElseThrow().document());
-                screen.show(Page.of(Span.plain(CheckResults.pageNote(target))));
+                screen.show(Page.of(Span.plain(FailurePage.link(target))));
             } else if (page.isPresent() && report.outcome() == Verdict.Outcome.FAIL) {
                 screen.show(
                         Page.of(Span.faint("No page was written, because this failure has no steps of a program.")));

@@ -174,7 +174,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         return pages.get(0);
     }
 
-    private Stored stored(AttemptResult result) {
+    Stored stored(AttemptResult result) {
         if (result.submitted().isEmpty()) {
             return Stored.NOTHING;
         }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.classroom.protocol.FailingCase;
 import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.room.ClassRecords;
@@ -19,6 +20,7 @@ import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.FeedbackFiles;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -34,7 +36,8 @@ record GradeRelease(
         ClassRecords classroom,
         ClassGrades grades,
         Function<AttemptResult, List<CheckResult>> translatableChecks,
-        Function<AttemptResult, List<String>> translatableLimits) {
+        Function<AttemptResult, List<String>> translatableLimits,
+        Function<AttemptResult, Stored> stored) {
     /** Keeps a whole term's feedback within the size of one response. */
     private static final int LONGEST_TEXT = 500;
 
@@ -125,7 +128,21 @@ record GradeRelease(
                                 sentence(check.claim()),
                                 sentence(check.expected()),
                                 sentence(check.actual())))
-                        .toList());
+                        .toList(),
+                isReleased ? failingCase(scored.result()) : Optional.empty());
+    }
+
+    /** Of the first failed check that has a page. */
+    private Optional<FailingCase> failingCase(AttemptResult result) {
+        Stored receipt = result.verdict() == Outcome.FAIL ? stored.apply(result) : Stored.NOTHING;
+        return result.checks().stream()
+                .filter(check -> receipt.failurePage(result.exercise(), check).isPresent())
+                .findFirst()
+                .flatMap(check -> FailingCase.of(
+                        check.id(),
+                        check.events(),
+                        receipt.history().orElseThrow(),
+                        receipt.submission().orElse("")));
     }
 
     private static Sentence sentence(String stored) {

@@ -27,7 +27,7 @@ public final class CheckResults {
         values.put(
                 "checks",
                 report.judged().stream().map(each -> each.check().id()).collect(Collectors.joining(",")));
-        Optional<String> link = page.map(each -> Translator.current().text(pageNote(each)));
+        Optional<String> link = page.map(each -> Translator.current().text(FailurePage.link(each)));
         for (Report.Judged each : report.judged()) {
             String id = each.check().id();
             Report alone = new Report(report.lab(), report.seed(), List.of(each), report.history());
@@ -44,13 +44,6 @@ public final class CheckResults {
             }
         }
         IdeProject.store(file, values);
-    }
-
-    /** Terminals and IDEs make a link of the address. */
-    public static String pageNote(Path page) {
-        return Message.of(
-                "Step through the failing case: {0}",
-                page.toAbsolutePath().normalize().toUri());
     }
 
     private static String frames(List<SourceLine> lines) {

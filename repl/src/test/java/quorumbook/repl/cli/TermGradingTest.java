@@ -39,6 +39,7 @@ import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.Handmade;
+import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Adjustment;
@@ -375,7 +376,7 @@ class TermGradingTest {
                     .write(store.settle(judge(input.intakes().learners(), group, store)), List.of());
         }
         for (ClassRecords each : input.classes()) {
-            said = new GradeRelease(each, written.grades(), AttemptResult::checks, AttemptResult::limits)
+            said = new GradeRelease(each, written.grades(), AttemptResult::checks, AttemptResult::limits, result -> Stored.NOTHING)
                     .release(term, term.assignments())
                     .plainText();
         }

@@ -130,7 +130,7 @@ final class Connection {
     }
 
     CompletableFuture<Outcome> feedback() {
-        return queue(client -> new Outcome(true, FeedbackPage.of(client.feedback())));
+        return queue(client -> new Outcome(true, FeedbackPage.of(client.feedback(), file.beside("feedback"))));
     }
 
     CompletableFuture<Outcome> refreshDueDates() {

@@ -1,11 +1,21 @@
 package quorumbook.repl.classroom.learner;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.classroom.protocol.FailingCase;
 import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.grading.format.FileName;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.failure.FailedCheck;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.failure.SourceFile;
 
 /** What {@code /feedback} shows. All its text comes from another machine. */
 final class FeedbackPage {
@@ -13,7 +23,8 @@ final class FeedbackPage {
 
     private FeedbackPage() {}
 
-    static Page of(Feedback feedback) {
+    /** @param folder where the pages of failing cases are written */
+    static Page of(Feedback feedback, Optional<Path> folder) {
         if (feedback.assignments().isEmpty()) {
             return Page.of(
                     Span.plain(
@@ -22,12 +33,12 @@ final class FeedbackPage {
         Page.Writing page = Page.writing();
         for (Feedback.GradedAssignment assignment : feedback.assignments()) {
             page.gap().line(Span.title(heading(assignment.name(), assignment.grade())));
-            assignment.exercises().forEach(exercise -> add(exercise, page));
+            assignment.exercises().forEach(exercise -> add(exercise, folder, page));
         }
         return page.done();
     }
 
-    private static void add(Feedback.GradedExercise exercise, Page.Writing page) {
+    private static void add(Feedback.GradedExercise exercise, Optional<Path> folder, Page.Writing page) {
         page.indented(2, Span.plain("  "), Span.strong(heading(exercise.id(), exercise.grade())));
         exercise.notes().forEach(note -> page.indented(4, Span.plain("    "), Span.warning(safe(note))));
         if (!exercise.comment().isEmpty()) {
@@ -42,6 +53,25 @@ final class FeedbackPage {
                             Span.faint(safe(check.id())))
                     .indented(16, Span.plain("      "), Span.plain(Message.of("expected  {0}", safe(check.expected()))))
                     .indented(16, Span.plain("      "), Span.plain(Message.of("actual    {0}", safe(check.actual()))));
+            exercise.failingCase()
+                    .filter(failing -> failing.check().equals(check.id()))
+                    .flatMap(failing -> folder.flatMap(each -> write(exercise.id(), check, failing, each)))
+                    .ifPresent(file -> page.indented(6, Span.plain("      "), Span.plain(FailurePage.link(file))));
+        }
+    }
+
+    private static Optional<Path> write(String exercise, Feedback.FailedCheck check, FailingCase failing, Path folder) {
+        FailedCheck verdict =
+                new FailedCheck(safe(check.claim()), safe(check.expected()), safe(check.actual()), failing.events());
+        try {
+            Optional<FailurePage> page = FailurePage.of(
+                    exercise, failing.readHistory(), verdict, SourceFile.of("", failing.readSubmission()));
+            Path file = folder.resolve(FileName.of(exercise.replace('/', '-')) + ".html");
+            return page.isPresent() ? Optional.of(AtomicFiles.write(file, page.get().document())) : Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            // The points and the verdict are shown without it.
+            LoggerFactory.getLogger(FeedbackPage.class).warn("The page of a failing case was not written.", e);
+            return Optional.empty();
         }
     }
 

@@ -25,6 +25,11 @@ final class MembershipFile {
         this.screen = screen;
     }
 
+    /** Empty if nothing is stored. */
+    Optional<Path> beside(String name) {
+        return file.map(each -> each.resolveSibling(name));
+    }
+
     record Content(List<Membership> classes) {
         Content {
             classes = List.copyOf(classes);

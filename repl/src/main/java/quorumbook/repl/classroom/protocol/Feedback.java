@@ -9,11 +9,21 @@ import quorumbook.labs.history.Sentence;
 public record Feedback(List<GradedAssignment> assignments) implements Json.Translatable {
     public static final Sentence NOTHING_HANDED_IN = Sentence.of("Nothing was handed in.");
 
-    public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {}
+    public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {
+        public GradedAssignment withoutCases() {
+            return new GradedAssignment(name, due, grade, exercises.stream()
+                    .map(each -> new GradedExercise(each.id, each.grade, each.notes, each.comment, each.failed))
+                    .toList());
+        }
+    }
 
     /** @param comment the teacher's own words; may be empty */
     public record GradedExercise(
-            String id, Grade grade, List<Sentence> notes, String comment, List<FailedCheck> failed) {}
+            String id, Grade grade, List<Sentence> notes, String comment, List<FailedCheck> failed, Optional<FailingCase> failingCase) {
+        public GradedExercise(String id, Grade grade, List<Sentence> notes, String comment, List<FailedCheck> failed) {
+            this(id, grade, notes, comment, failed, Optional.empty());
+        }
+    }
 
     /** @param earned empty while the points are open */
     public record Grade(Optional<String> earned, String max) {}

@@ -26,13 +26,12 @@ public record FeedbackFiles(Path root) {
         Json.writeFile(file(assignment), new Content(learners));
     }
 
-    /** Whether something else than this was released. */
+    /** Whether something else than this was released, apart from the failing cases. */
     public boolean isOutdated(String assignment, List<Addressed> learners) {
         try {
             return Files.exists(file(assignment))
                     && !Json.readFile(file(assignment), Content.class)
-                            .learners()
-                            .equals(learners);
+                            .learners().stream().map(each -> new Addressed(each.workbooks(), each.grades().withoutCases())).toList().equals(learners);
         } catch (IOException unreadable) {
             return true;
         }

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.timeline.Break;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
@@ -33,10 +35,12 @@ public final class ExercisePart {
     private final AttemptResult result;
     private final Stored stored;
     private final String prefix;
+    private final Function<FailurePage, String> linkTo;
     private final Optional<Timeline> timeline;
 
     /** @param prefix what the ids of its timeline begin with */
-    ExercisePart(Scored scored, Stored stored, String prefix) {
+    ExercisePart(Scored scored, Stored stored, String prefix, Function<FailurePage, String> linkTo) {
+        this.linkTo = linkTo;
         this.scored = scored;
         this.result = scored.result();
         this.stored = stored;
@@ -71,6 +75,11 @@ public final class ExercisePart {
                 .map(history -> ExampleText.of(history, check.events(), ExampleText.PAGE_ROWS)
                         .text())
                 .orElse("");
+    }
+
+    /** The address of the check's failing case as a page to step through, if it has one. */
+    public Optional<String> failureLink(CheckResult check) {
+        return stored.failurePage(result.exercise(), check).map(linkTo);
     }
 
     /** The exceptions and last printed lines of a failed check. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
@@ -86,6 +88,11 @@ public record FailurePage(
         List<Row> rows = new ArrayList<>(diagram.rows());
         Collections.reverse(rows);
         return rows.stream().flatMap(row -> row.source().stream()).distinct().toList();
+    }
+
+    /** Says where a page was written. Terminals and IDEs make a link of the address. */
+    public static String link(Path file) {
+        return Texts.of("Step through the failing case: {0}", file.toAbsolutePath().normalize().toUri());
     }
 
     /** Translated, and without the parts of names that only make them unique. */
