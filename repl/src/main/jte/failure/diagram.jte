@@ -27,7 +27,7 @@
                             <span class="words">${FailurePage.brief(mark.text())}</span>
                         </p>
                     @endfor
-                    @if(row.isCause())<p class="blame"><span>${Texts.of("the check fails because of this step")}</span></p>@endif
+                    @if(row.isCause())<p class="blame"><span>${FailurePage.brief(row.cause())}</span></p>@endif
                     @if(step == diagram.rows().size() - 1 && !page.details().isEmpty())
                         <dl>
                             @for(var detail : page.details())

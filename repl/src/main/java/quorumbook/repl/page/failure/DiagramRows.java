@@ -1,5 +1,6 @@
 package quorumbook.repl.page.failure;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -7,9 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Step;
-import quorumbook.labs.search.Steps;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.failure.Mark.Shape;
 
@@ -23,70 +25,91 @@ final class DiagramRows {
     private final List<Row> rows = new ArrayList<>();
     private final Deque<Write> writes;
     private final OperationRows operations;
-    private int requests;
+    private final Deque<Step> steps;
 
     private DiagramRows(Episode episode) {
         this.episode = episode;
         this.server = episode.server();
         this.writes = new ArrayDeque<>(episode.writes());
+        this.steps = new ArrayDeque<>(episode.steps());
         this.operations = new OperationRows(episode);
     }
 
-    static List<Row> of(Episode episode, FailedCheck check) {
+    /** @param ending the lines at which the program was when it failed */
+    static List<Row> of(Episode episode, FailedCheck check, List<SourceLine> ending) {
         DiagramRows all = new DiagramRows(episode);
-        List<Event> events = episode.events();
-        for (int index = 0; index < events.size(); index++) {
-            all.add(index, events.get(index));
-        }
+        episode.events().forEach(all::add);
+        all.steps.forEach(all::addStep);
         all.operations.flushTo(all.rows);
-        Event last = events.get(events.size() - 1);
-        all.rows.add(Row.of(last, Mark.note(Shape.VIOLATION, Lane.LAB, check.actual())));
+        Event last = episode.events().get(episode.events().size() - 1);
+        Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, check.actual());
+        all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), ending, ""));
         return all.rows;
     }
 
-    private void add(int index, Event event) {
-        while (!writes.isEmpty() && !writes.peek().at().isAfter(event.at())) {
-            addWrite(writes.remove());
+    private void add(Event event) {
+        // The calls of Kafka clients are steps whose events stand elsewhere in the history.
+        while (!steps.isEmpty()
+                && steps.element().kind() == Counterexample.Kind.CALL
+                && !steps.element().at().isAfter(event.at())) {
+            addStep(steps.remove());
         }
-        if (!operations.accept(event)) {
-            Optional<Row> row = Steps.of(List.of(event)).stream()
-                    .findFirst()
-                    .map(step -> ofStep(index, event, step))
-                    .or(() -> ofOther(event).map(mark -> Row.of(event, mark)));
-            if (row.isPresent()) {
-                operations.flushTo(rows);
-                rows.add(row.get());
-            }
+        if (!steps.isEmpty() && steps.element().event().equals(event)) {
+            addStep(steps.remove());
+        } else if (!operations.accept(event)) {
+            addWritesUntil(event.at());
+            ofOther(event).ifPresent(mark -> addRow(Row.of(event, mark)));
         }
     }
 
-    private Row ofStep(int index, Event event, Step step) {
-        Lane worker = Lane.program(step.worker());
-        if (event instanceof Event.Requested request) {
-            return new Row(
-                    event.at(),
-                    Optional.of(event),
-                    ++requests,
-                    exchange(step, request.ok(), episode.isLost(index)),
-                    step.source().stream().toList(),
-                    false);
+    private void addStep(Step step) {
+        addWritesUntil(step.at());
+        addRow(new Row(
+                step.at(),
+                Optional.of(step.event()),
+                step.number(),
+                marks(step),
+                step.source().stream().toList(),
+                step.note()));
+    }
+
+    private void addRow(Row row) {
+        operations.flushTo(rows);
+        rows.add(row);
+    }
+
+    private void addWritesUntil(Instant time) {
+        while (!writes.isEmpty() && !writes.element().at().isAfter(time)) {
+            addWrite(writes.remove());
         }
-        return Row.of(
-                event,
+    }
+
+    private List<Mark> marks(Step step) {
+        Lane worker = Lane.program(step.worker());
+        if (step.event() instanceof Event.Requested request) {
+            return exchange(step, request.ok(), episode.isLost(request));
+        }
+        if (step.event() instanceof Event.Notified) {
+            return List.of(new Mark(Shape.WATCH_EVENT, server, worker, step.text()));
+        }
+        if (step.event() instanceof Event.ClientCalled called
+                && called.call().is("poll")
+                && called.call().state() == ClientCall.State.OK) {
+            return List.of(new Mark(Shape.REPLY, server, worker, step.text()));
+        }
+        return List.of(
                 switch (step.kind()) {
                     case SCENARIO -> Mark.note(Shape.SCENARIO, Lane.LAB, step.text());
                     case DISTURBANCE -> Mark.note(Shape.DISTURBANCE, Lane.LAB, step.text());
-                    default ->
-                        event instanceof Event.Notified
-                                ? new Mark(Shape.WATCH_EVENT, server, worker, step.text())
-                                : Mark.note(Shape.NOTE, worker, step.text());
+                    default -> Mark.note(Shape.NOTE, worker, step.text());
                 });
     }
 
     private List<Mark> exchange(Step step, boolean ok, boolean lost) {
         Lane worker = Lane.program(step.worker());
         if (step.reply().isEmpty()) {
-            return List.of(new Mark(Shape.LOST_REQUEST, worker, server, step.text()));
+            // A producer with acks=0 gets no reply.
+            return List.of(new Mark(lost ? Shape.LOST_REQUEST : Shape.REQUEST, worker, server, step.text()));
         }
         Shape reply = lost ? Shape.LOST_REPLY : ok ? Shape.REPLY : Shape.ERROR_REPLY;
         return List.of(
@@ -129,7 +152,7 @@ final class DiagramRows {
                     && !last.has(Shape.WATCH_EVENT)) {
                 rows.set(rows.size() - 1, (last.marks().size() < MAX_MARKS ? last.with(mark) : last).until(write.at()));
             } else {
-                rows.add(new Row(write.at(), Optional.empty(), 0, List.of(mark), List.of(), false));
+                rows.add(new Row(write.at(), Optional.empty(), 0, List.of(mark), List.of(), ""));
             }
         });
     }

@@ -9,6 +9,11 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Write;
+import quorumbook.labs.output.OutputEntry;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.Counterexample;
+import quorumbook.labs.search.Counterexample.Step;
+import quorumbook.labs.search.Steps;
 
 /**
  * The part of a history that leads to a failure: a search's failing case, or the phases of a scripted trial from the first event that
@@ -17,7 +22,7 @@ import quorumbook.labs.observe.Write;
  * @param named the events that the check names
  * @param writes empty unless it is a search's case
  */
-record Episode(List<Event> events, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
+record Episode(List<Event> events, List<Step> steps, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
     /** Empty if the failure has nothing to do with a program, such as a wrong prediction. */
     static Optional<Episode> of(History history, List<Integer> failure, String system) {
         List<Event> all = history.withoutOutput().events();
@@ -42,7 +47,10 @@ record Episode(List<Event> events, List<Event> named, boolean isSearched, List<W
                 .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
                 .toList();
         Lane server = new Lane(Lane.Role.SERVER, system);
-        return Optional.of(new Episode(events, named, isSearched, writes, server))
+        List<Step> steps = isSearched
+                ? Counterexample.at(history, failure).map(Counterexample::steps).orElse(List.of())
+                : Steps.of(events);
+        return Optional.of(new Episode(events, steps, named, isSearched, writes, server))
                 .filter(episode -> isSearched || events.stream().anyMatch(Episode::isOfClient));
     }
 
@@ -71,9 +79,34 @@ record Episode(List<Event> events, List<Event> named, boolean isSearched, List<W
         return event instanceof Event.Called || event instanceof Event.Reported || event instanceof Event.Invoked;
     }
 
+    /** Where the failing call threw; or else, if nothing else explains a timeout, where the program's threads were. */
+    List<SourceLine> lastLines(History history) {
+        Event last = events.get(events.size() - 1);
+        if (last instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
+            return history.all(Event.Output.class).stream()
+                    .filter(each -> each.worker().equals(call.worker())
+                            && each.entry().kind() == OutputEntry.Kind.CALL)
+                    .reduce((earlier, later) -> later)
+                    .stream()
+                    .flatMap(thrown -> thrown.entry().exception().stream())
+                    .flatMap(trace -> trace.frames().stream())
+                    .toList();
+        }
+        boolean timedOut = (last instanceof Event.Called call && call.timeout().isPresent())
+                || (last instanceof Event.Awaited wait && wait.timeout().isPresent())
+                || (last instanceof Event.Violated violation && violation.timeout().isPresent());
+        return history.all(Event.ThreadSeen.class).stream()
+                .filter(seen -> timedOut && steps.stream().allMatch(step -> step.note().isEmpty()))
+                .filter(seen -> !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
+                .flatMap(seen -> seen.thread().frames().stream().limit(1))
+                .toList();
+    }
+
     /** A disconnection is recorded directly after the request that it hits. */
-    boolean isLost(int request) {
-        return events.subList(request + 1, events.size()).stream()
+    boolean isLost(Event.Requested request) {
+        return events.stream()
+                .dropWhile(event -> !event.equals(request))
+                .skip(1)
                 .takeWhile(event -> !(event instanceof Event.Requested))
                 .anyMatch(event ->
                         event instanceof Event.Intervened lab && lab.cause() == Event.Intervention.DISCONNECTION);

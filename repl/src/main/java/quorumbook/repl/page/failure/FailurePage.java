@@ -11,6 +11,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -50,7 +51,7 @@ public record FailurePage(
             String exercise, History history, FailedCheck check, List<SourceFile> source) {
         String system = exercise.startsWith("kafka/") ? "Kafka" : "ZooKeeper";
         return Episode.of(history, check.events(), system).map(episode -> {
-            List<Row> rows = DiagramRows.of(episode, check);
+            List<Row> rows = DiagramRows.of(episode, check, episode.lastLines(history));
             return new FailurePage(
                     exercise,
                     check,
@@ -83,10 +84,11 @@ public record FailurePage(
                 .orElse(rows.size() - 1);
     }
 
-    /** The lines of the learner's code that the steps name, the latest first. */
+    /** The lines of the learner's code that the steps name: that of the cause, and then the latest first. */
     public List<SourceLine> lines() {
         List<Row> rows = new ArrayList<>(diagram.rows());
         Collections.reverse(rows);
+        rows.sort(Comparator.comparing(row -> !row.isCause()));
         return rows.stream().flatMap(row -> row.source().stream()).distinct().toList();
     }
 

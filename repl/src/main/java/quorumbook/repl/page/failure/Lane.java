@@ -1,6 +1,7 @@
 package quorumbook.repl.page.failure;
 
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 
 /** A participant of a sequence diagram. */
 public record Lane(Role role, String name) {
@@ -14,6 +15,6 @@ public record Lane(Role role, String name) {
     }
 
     static Lane program(String name) {
-        return new Lane(Role.PROGRAM, name);
+        return new Lane(Role.PROGRAM, WorkerNames.translatable(name));
     }
 }

@@ -58,7 +58,7 @@ final class OperationRows {
                     ends.get(ends.size() - 1),
                     new Mark(Shape.REQUEST, client, episode.server(), request),
                     new Mark(group.shape(), episode.server(), client, group.reply()));
-            rows.add(group.isNamed() ? row.asCause() : row);
+            rows.add(group.isNamed() ? row.asCause(Texts.of("the check fails because of this step")) : row);
         });
         groups.clear();
     }

@@ -13,16 +13,16 @@ import quorumbook.labs.output.SourceLine;
  * @param at the state beside it has the writes up to this time
  * @param event what it shows; empty for a write that only a server's log has
  * @param number of a request, as the terminal counts them; 0 for other steps
- * @param isCause whether the check names it as the step that made the state wrong
+ * @param cause what is wrong with it, if it made the state wrong; otherwise empty
  */
 public record Row(
-        Instant at, Optional<Event> event, int number, List<Mark> marks, List<SourceLine> source, boolean isCause) {
+        Instant at, Optional<Event> event, int number, List<Mark> marks, List<SourceLine> source, String cause) {
     static Row of(Event event, Mark... marks) {
-        return new Row(event.at(), Optional.of(event), 0, List.of(marks), List.of(), false);
+        return new Row(event.at(), Optional.of(event), 0, List.of(marks), List.of(), "");
     }
 
     Row until(Instant later) {
-        return new Row(later, event, number, marks, source, isCause);
+        return new Row(later, event, number, marks, source, cause);
     }
 
     Row with(Mark mark) {
@@ -32,11 +32,15 @@ public record Row(
                 number,
                 Stream.concat(marks.stream(), Stream.of(mark)).toList(),
                 source,
-                isCause);
+                cause);
     }
 
-    Row asCause() {
-        return new Row(at, event, number, marks, source, true);
+    Row asCause(String why) {
+        return new Row(at, event, number, marks, source, why);
+    }
+
+    public boolean isCause() {
+        return !cause.isEmpty();
     }
 
     boolean has(Mark.Shape shape) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 import quorumbook.repl.page.failure.StateItem.Kind;
 import quorumbook.repl.page.failure.StateItem.Tag;
 
@@ -33,7 +34,7 @@ final class TopicState {
     void reported(Event.Reported report) {
         List<Tag> tags = reportsByValue.computeIfAbsent(report.value(), value -> new ArrayList<>());
         if (tags.size() < MAX_REPORTS && !report.value().isEmpty()) {
-            tags.add(new Tag("own", Texts.of("{0}: {1}", report.worker(), report.what())));
+            tags.add(new Tag("own", Texts.of("{0}: {1}", WorkerNames.translatable(report.worker()), report.what())));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 import quorumbook.repl.page.failure.StateItem.Kind;
 import quorumbook.repl.page.failure.StateItem.Tag;
 
@@ -94,7 +95,7 @@ final class ZnodeState {
             tags.add(
                     owner.isEmpty()
                             ? new Tag("other", Texts.of("ephemeral, owner {0}", Texts.of("another client")))
-                            : new Tag("own", Texts.of("ephemeral, owner {0}", owner)));
+                            : new Tag("own", Texts.of("ephemeral, owner {0}", WorkerNames.translatable(owner))));
         }
         tags.addAll(watchers(path));
         String name = znode.depth() == 0 ? path : path.substring(path.lastIndexOf('/') + 1);
@@ -107,9 +108,9 @@ final class ZnodeState {
                 .map(watch -> new Tag(
                         "watch",
                         switch (watch.scope()) {
-                            case DATA -> Texts.of("watched by {0}", watch.worker());
-                            case CHILDREN -> Texts.of("children watched by {0}", watch.worker());
-                            case PERSISTENT -> Texts.of("persistent watch of {0}", watch.worker());
+                            case DATA -> Texts.of("watched by {0}", WorkerNames.translatable(watch.worker()));
+                            case CHILDREN -> Texts.of("children watched by {0}", WorkerNames.translatable(watch.worker()));
+                            case PERSISTENT -> Texts.of("persistent watch of {0}", WorkerNames.translatable(watch.worker()));
                         }))
                 .toList();
     }
