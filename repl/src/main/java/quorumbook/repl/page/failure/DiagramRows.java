@@ -7,9 +7,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
-import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
@@ -26,6 +26,7 @@ final class DiagramRows {
     private final Deque<Write> writes;
     private final OperationRows operations;
     private final Deque<Step> steps;
+    private final Deque<Event.ClientCalled> lostCommits = new ArrayDeque<>();
 
     private DiagramRows(Episode episode) {
         this.episode = episode;
@@ -35,15 +36,15 @@ final class DiagramRows {
         this.operations = new OperationRows(episode);
     }
 
-    /** @param ending the lines at which the program was when it failed */
-    static List<Row> of(Episode episode, FailedCheck check, List<SourceLine> ending) {
+    static List<Row> of(Episode episode, FailedCheck check, History history) {
         DiagramRows all = new DiagramRows(episode);
+        all.lostCommits.addAll(episode.lostCommits(history));
         episode.events().forEach(all::add);
         all.steps.forEach(all::addStep);
         all.operations.flushTo(all.rows);
         Event last = episode.events().get(episode.events().size() - 1);
         Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, check.actual());
-        all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), ending, ""));
+        all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), episode.lastLines(history), ""));
         return all.rows;
     }
 
@@ -75,6 +76,12 @@ final class DiagramRows {
 
     private void addRow(Row row) {
         operations.flushTo(rows);
+        while (!lostCommits.isEmpty() && lostCommits.element().at().isBefore(row.at())) {
+            Event.ClientCalled commit = lostCommits.remove();
+            String text = (commit.call().operation() + " " + commit.call().details()).strip();
+            Mark lost = new Mark(Shape.LOST_REQUEST, Lane.program(commit.worker()), server, text);
+            rows.add(new Row(commit.at(), Optional.of(commit), 0, List.of(lost), commit.call().source().stream().toList(), ""));
+        }
         rows.add(row);
     }
 

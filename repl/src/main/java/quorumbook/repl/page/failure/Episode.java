@@ -1,5 +1,7 @@
 package quorumbook.repl.page.failure;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +11,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Write;
+import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.Counterexample;
@@ -100,6 +103,34 @@ record Episode(List<Event> events, List<Step> steps, List<Event> named, boolean 
                 .filter(seen -> !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
                 .flatMap(seen -> seen.thread().frames().stream().limit(1))
                 .toList();
+    }
+
+    /**
+     * The proxy records a request with its reply, so a commit that never arrived is known only from its call. The proxy also leaves
+     * out a commit that repeats the last one, so the worker must have polled records since that.
+     */
+    List<Event.ClientCalled> lostCommits(History history) {
+        List<Event.ClientCalled> lost = new ArrayList<>();
+        for (Event event : events) {
+            if (isSearched && event instanceof Event.Gone gone) {
+                Instant since = events.stream()
+                        .filter(each -> each instanceof Event.Requested request
+                                && request.worker().equals(gone.client())
+                                && request.operation().equals("commit"))
+                        .reduce(events.get(0), (earlier, later) -> later)
+                        .at();
+                history.all(Event.ClientCalled.class).stream()
+                        .filter(each -> each.worker().equals(gone.client())
+                                && each.endedAt().isAfter(since)
+                                && each.at().isBefore(gone.at()))
+                        .dropWhile(each -> !each.call().is("poll") || each.call().records().isEmpty())
+                        .filter(each -> each.call().is("commitSync", "commitAsync")
+                                && each.call().state() != ClientCall.State.OK)
+                        .findFirst()
+                        .ifPresent(lost::add);
+            }
+        }
+        return lost;
     }
 
     /** A disconnection is recorded directly after the request that it hits. */

@@ -51,7 +51,7 @@ public record FailurePage(
             String exercise, History history, FailedCheck check, List<SourceFile> source) {
         String system = exercise.startsWith("kafka/") ? "Kafka" : "ZooKeeper";
         return Episode.of(history, check.events(), system).map(episode -> {
-            List<Row> rows = DiagramRows.of(episode, check, episode.lastLines(history));
+            List<Row> rows = DiagramRows.of(episode, check, history);
             return new FailurePage(
                     exercise,
                     check,

@@ -65,7 +65,7 @@ final class Cases {
                 text);
     }
 
-    static FailurePage page(List<Event> steps, List<Write> writes, String text) {
+    static FailurePage page(List<Event> steps, List<Write> writes, String text, Event... diagnostics) {
         List<Event> events = Stream.of(
                         List.of(new Event.Searched(
                                 at(0), List.of(new Event.SearchedCase("s1", Event.CaseOutcome.FAILED)))),
@@ -74,7 +74,8 @@ final class Cases {
                                 new Event.Violated(at(900), Sentence.of("one"), Sentence.of("two"), Optional.empty()),
                                 new Event.WritesSeen(at(900), List.of(), writes),
                                 new Event.Output(
-                                        at(5), "copy 1", new OutputEntry(OutputEntry.Kind.LINE, text, List.of()))))
+                                        at(5), "copy 1", new OutputEntry(OutputEntry.Kind.LINE, text, List.of()))),
+ List.of(diagnostics))
                 .<Event>flatMap(List::stream)
                 .toList();
         return FailurePage.of(

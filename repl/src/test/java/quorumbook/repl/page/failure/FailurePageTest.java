@@ -7,11 +7,13 @@ import static quorumbook.repl.page.failure.Cases.write;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Write;
+import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
 
 class FailurePageTest {
@@ -79,6 +81,24 @@ class FailurePageTest {
                 .startsWith(
                         "[orders, partition 0, 9[consumer: processed], 10]",
                         "[orders, partition 0, 9[consumer: processed], committed offset 10, 10]");
+    }
+
+    @Test
+    void aCommitOfNewOffsetsThatTheProxyNeverRecordedIsLost() {
+        Event poll = call(10, "poll", ClientCall.State.OK, List.of(new ClientCall.Item("orders", 0, 0, "a")));
+        Event commit = call(20, "commitAsync", ClientCall.State.PENDING, List.of());
+        Event killed = new Event.Gone(at(40), "consumer", "killed");
+        Event answered = request(30, "consumer", "commit", "", "ok", 2);
+
+        assertThat(shapes(Cases.page(List.of(killed), List.of(), "", poll, commit)))
+                .containsExactly("[REPLY]", "[LOST_REQUEST]", "[END]", "[VIOLATION]");
+        assertThat(shapes(Cases.page(List.of(answered, killed), List.of(), "", poll, commit)))
+                .containsExactly("[REPLY]", "[REQUEST, REPLY]", "[END]", "[VIOLATION]");
+    }
+
+    private static Event call(int millis, String operation, ClientCall.State state, List<ClientCall.Item> records) {
+        return new Event.ClientCalled(
+                at(millis), "consumer", new ClientCall(operation, "", 1, 0, state, "", records, Optional.empty()));
     }
 
     @Test
