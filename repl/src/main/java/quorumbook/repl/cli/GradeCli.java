@@ -317,7 +317,11 @@ final class GradeCli implements Callable<Integer> {
         }
         for (ClassRecords classroom : plan.input().classes()) {
             screen.show(new GradeRelease(
-                            classroom, written.grades(), outputs::translatableChecks, outputs::translatableLimits, outputs::stored)
+                            classroom,
+                            written.grades(),
+                            outputs::translatableChecks,
+                            outputs::translatableLimits,
+                            outputs::stored)
                     .release(plan.term(), termOption.toRelease(plan.term())));
         }
         return written.wantsAPerson()

@@ -376,7 +376,12 @@ class TermGradingTest {
                     .write(store.settle(judge(input.intakes().learners(), group, store)), List.of());
         }
         for (ClassRecords each : input.classes()) {
-            said = new GradeRelease(each, written.grades(), AttemptResult::checks, AttemptResult::limits, result -> Stored.NOTHING)
+            said = new GradeRelease(
+                            each,
+                            written.grades(),
+                            AttemptResult::checks,
+                            AttemptResult::limits,
+                            result -> Stored.NOTHING)
                     .release(term, term.assignments())
                     .plainText();
         }

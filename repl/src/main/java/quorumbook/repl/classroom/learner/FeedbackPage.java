@@ -67,7 +67,9 @@ final class FeedbackPage {
             Optional<FailurePage> page = FailurePage.of(
                     exercise, failing.readHistory(), verdict, SourceFile.of("", failing.readSubmission()));
             Path file = folder.resolve(FileName.of(exercise.replace('/', '-')) + ".html");
-            return page.isPresent() ? Optional.of(AtomicFiles.write(file, page.get().document())) : Optional.empty();
+            return page.isPresent()
+                    ? Optional.of(AtomicFiles.write(file, page.get().document()))
+                    : Optional.empty();
         } catch (IOException | RuntimeException e) {
             // The points and the verdict are shown without it.
             LoggerFactory.getLogger(FeedbackPage.class).warn("The page of a failing case was not written.", e);

@@ -11,15 +11,24 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
 
     public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {
         public GradedAssignment withoutCases() {
-            return new GradedAssignment(name, due, grade, exercises.stream()
-                    .map(each -> new GradedExercise(each.id, each.grade, each.notes, each.comment, each.failed))
-                    .toList());
+            return new GradedAssignment(
+                    name,
+                    due,
+                    grade,
+                    exercises.stream()
+                            .map(each -> new GradedExercise(each.id, each.grade, each.notes, each.comment, each.failed))
+                            .toList());
         }
     }
 
     /** @param comment the teacher's own words; may be empty */
     public record GradedExercise(
-            String id, Grade grade, List<Sentence> notes, String comment, List<FailedCheck> failed, Optional<FailingCase> failingCase) {
+            String id,
+            Grade grade,
+            List<Sentence> notes,
+            String comment,
+            List<FailedCheck> failed,
+            Optional<FailingCase> failingCase) {
         public GradedExercise(String id, Grade grade, List<Sentence> notes, String comment, List<FailedCheck> failed) {
             this(id, grade, notes, comment, failed, Optional.empty());
         }

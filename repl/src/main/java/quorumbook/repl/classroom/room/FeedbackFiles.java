@@ -30,8 +30,11 @@ public record FeedbackFiles(Path root) {
     public boolean isOutdated(String assignment, List<Addressed> learners) {
         try {
             return Files.exists(file(assignment))
-                    && !Json.readFile(file(assignment), Content.class)
-                            .learners().stream().map(each -> new Addressed(each.workbooks(), each.grades().withoutCases())).toList().equals(learners);
+                    && !Json.readFile(file(assignment), Content.class).learners().stream()
+                            .map(each -> new Addressed(
+                                    each.workbooks(), each.grades().withoutCases()))
+                            .toList()
+                            .equals(learners);
         } catch (IOException unreadable) {
             return true;
         }

@@ -10,7 +10,11 @@ import quorumbook.repl.page.failure.FailurePage;
 
 /** The results of one learner. The learner may read this page, so it names no known wrong answer. */
 public record LearnerPage(
-        Gradebook book, String learner, Function<AttemptResult, Stored> stored, Optional<String> classPage, Function<FailurePage, String> linkTo) {
+        Gradebook book,
+        String learner,
+        Function<AttemptResult, Stored> stored,
+        Optional<String> classPage,
+        Function<FailurePage, String> linkTo) {
     public ExercisePart part(Gradebook.Exercise exercise) {
         Scored scored = book.scored(learner, exercise).orElseThrow();
         return new ExercisePart(

@@ -95,7 +95,8 @@ public final class ReportPages {
             files.add(AtomicFiles.write(out.resolve(LEARNERS).resolve(book.file(learner)), page));
             for (Map.Entry<String, FailurePage> each : cases.entrySet()) {
                 files.add(AtomicFiles.write(
-                        out.resolve(LEARNERS).resolve(each.getKey()), each.getValue().document()));
+                        out.resolve(LEARNERS).resolve(each.getKey()),
+                        each.getValue().document()));
             }
         }
         return files;
@@ -106,8 +107,12 @@ public final class ReportPages {
         return Document.render(
                 "report/learner.jte",
                 new LearnerPage(
-                        new Gradebook(results, info), results.get(0).result().learner(), stored, Optional.empty(),
+                        new Gradebook(results, info),
+                        results.get(0).result().learner(),
+                        stored,
+                        Optional.empty(),
                         failure -> "data:text/html;base64,"
-                                + Base64.getEncoder().encodeToString(failure.document().getBytes(StandardCharsets.UTF_8))));
+                                + Base64.getEncoder()
+                                        .encodeToString(failure.document().getBytes(StandardCharsets.UTF_8))));
     }
 }

@@ -80,7 +80,13 @@ final class DiagramRows {
             Event.ClientCalled commit = lostCommits.remove();
             String text = (commit.call().operation() + " " + commit.call().details()).strip();
             Mark lost = new Mark(Shape.LOST_REQUEST, Lane.program(commit.worker()), server, text);
-            rows.add(new Row(commit.at(), Optional.of(commit), 0, List.of(lost), commit.call().source().stream().toList(), ""));
+            rows.add(new Row(
+                    commit.at(),
+                    Optional.of(commit),
+                    0,
+                    List.of(lost),
+                    commit.call().source().stream().toList(),
+                    ""));
         }
         rows.add(row);
     }

@@ -25,7 +25,8 @@ import quorumbook.labs.search.Steps;
  * @param named the events that the check names
  * @param writes empty unless it is a search's case
  */
-record Episode(List<Event> events, List<Step> steps, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
+record Episode(
+        List<Event> events, List<Step> steps, List<Event> named, boolean isSearched, List<Write> writes, Lane server) {
     /** Empty if the failure has nothing to do with a program, such as a wrong prediction. */
     static Optional<Episode> of(History history, List<Integer> failure, String system) {
         List<Event> all = history.withoutOutput().events();
@@ -87,8 +88,8 @@ record Episode(List<Event> events, List<Step> steps, List<Event> named, boolean 
         Event last = events.get(events.size() - 1);
         if (last instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
             return history.all(Event.Output.class).stream()
-                    .filter(each -> each.worker().equals(call.worker())
-                            && each.entry().kind() == OutputEntry.Kind.CALL)
+                    .filter(each ->
+                            each.worker().equals(call.worker()) && each.entry().kind() == OutputEntry.Kind.CALL)
                     .reduce((earlier, later) -> later)
                     .stream()
                     .flatMap(thrown -> thrown.entry().exception().stream())
@@ -97,10 +98,13 @@ record Episode(List<Event> events, List<Step> steps, List<Event> named, boolean 
         }
         boolean timedOut = (last instanceof Event.Called call && call.timeout().isPresent())
                 || (last instanceof Event.Awaited wait && wait.timeout().isPresent())
-                || (last instanceof Event.Violated violation && violation.timeout().isPresent());
+                || (last instanceof Event.Violated violation
+                        && violation.timeout().isPresent());
         return history.all(Event.ThreadSeen.class).stream()
-                .filter(seen -> timedOut && steps.stream().allMatch(step -> step.note().isEmpty()))
-                .filter(seen -> !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
+                .filter(seen ->
+                        timedOut && steps.stream().allMatch(step -> step.note().isEmpty()))
+                .filter(seen ->
+                        !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
                 .flatMap(seen -> seen.thread().frames().stream().limit(1))
                 .toList();
     }
@@ -123,7 +127,8 @@ record Episode(List<Event> events, List<Step> steps, List<Event> named, boolean 
                         .filter(each -> each.worker().equals(gone.client())
                                 && each.endedAt().isAfter(since)
                                 && each.at().isBefore(gone.at()))
-                        .dropWhile(each -> !each.call().is("poll") || each.call().records().isEmpty())
+                        .dropWhile(each ->
+                                !each.call().is("poll") || each.call().records().isEmpty())
                         .filter(each -> each.call().is("commitSync", "commitAsync")
                                 && each.call().state() != ClientCall.State.OK)
                         .findFirst()

@@ -94,12 +94,15 @@ public record FailurePage(
 
     /** Says where a page was written. Terminals and IDEs make a link of the address. */
     public static String link(Path file) {
-        return Texts.of("Step through the failing case: {0}", file.toAbsolutePath().normalize().toUri());
+        return Texts.of(
+                "Step through the failing case: {0}",
+                file.toAbsolutePath().normalize().toUri());
     }
 
     /** Translated, and without the parts of names that only make them unique. */
     public static String brief(String text) {
-        return ExampleText.brief(text);
+        // A verdict may have shortened the name already.
+        return ExampleText.brief(text).replace("……", "…");
     }
 
     public static String cssClass(Enum<?> constant) {

@@ -109,8 +109,10 @@ final class ZnodeState {
                         "watch",
                         switch (watch.scope()) {
                             case DATA -> Texts.of("watched by {0}", WorkerNames.translatable(watch.worker()));
-                            case CHILDREN -> Texts.of("children watched by {0}", WorkerNames.translatable(watch.worker()));
-                            case PERSISTENT -> Texts.of("persistent watch of {0}", WorkerNames.translatable(watch.worker()));
+                            case CHILDREN ->
+                                Texts.of("children watched by {0}", WorkerNames.translatable(watch.worker()));
+                            case PERSISTENT ->
+                                Texts.of("persistent watch of {0}", WorkerNames.translatable(watch.worker()));
                         }))
                 .toList();
     }

@@ -75,7 +75,7 @@ final class Cases {
                                 new Event.WritesSeen(at(900), List.of(), writes),
                                 new Event.Output(
                                         at(5), "copy 1", new OutputEntry(OutputEntry.Kind.LINE, text, List.of()))),
- List.of(diagnostics))
+                        List.of(diagnostics))
                 .<Event>flatMap(List::stream)
                 .toList();
         return FailurePage.of(
