@@ -89,6 +89,23 @@ class ClusterContractIT {
         }
 
         @Test
+        void hasItsFilesChangedWhileStopped() {
+            cluster().kill(zk(1));
+            String original = cluster().originalConfiguration(zk(1));
+
+            cluster().configure(zk(1), original + "# changed\n");
+            cluster().truncate(zk(1), "version-2/snapshot.0", 3);
+
+            assertThat(cluster().configuration(zk(1))).isEqualTo(original + "# changed\n");
+            assertThat(cluster().originalConfiguration(zk(1))).isEqualTo(original);
+            assertThat(cluster().dataFiles(zk(1), "version-2")).containsEntry("snapshot.0", 3L);
+            cluster().configure(zk(1), original);
+            cluster().wipe(zk(1));
+            cluster().start(zk(1));
+            rig().ready();
+        }
+
+        @Test
         void keepsNothingOfAServerThatRuns() {
             assertThatThrownBy(() -> cluster().keep(zk(1))).hasMessageContaining("/stop zk1 first");
         }
