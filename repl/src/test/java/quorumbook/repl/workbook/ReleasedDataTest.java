@@ -16,6 +16,7 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
+import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.HistoryFile;
@@ -97,6 +98,6 @@ class ReleasedDataTest {
     private static Report judged(Path history) throws IOException {
         HistoryFile.Kept kept = HistoryFile.read(history);
         assertThat(kept.complaints()).isEmpty();
-        return Report.of(TREE, kept.history());
+        return StoredHistories.judge(TREE, kept.history());
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
+import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.RuntimeChoice;
@@ -129,6 +130,6 @@ class SecondReleaseDataTest {
     private static Report judged(String exercise, Path history) throws IOException {
         HistoryFile.Kept kept = HistoryFile.read(history);
         assertThat(kept.complaints()).isEmpty();
-        return Report.of(Catalogue.of(LabId.of(exercise)), kept.history());
+        return StoredHistories.judge(Catalogue.of(LabId.of(exercise)), kept.history());
     }
 }
