@@ -62,6 +62,10 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                     OptionalLong.empty(),
                     false);
         }
+        if (report.passesLate(judged)) {
+            String late = Texts.of("right, but answered after the experiment: {0}", text);
+            return new Claim("pass", "~", late, List.of(), OptionalLong.empty(), false);
+        }
         return verdict instanceof Verdict.Pass
                 ? new Claim("pass", "✓", text, List.of(), OptionalLong.empty(), false)
                 : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), false);
