@@ -11,6 +11,7 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
@@ -84,12 +85,12 @@ public final class KRaftQuorum extends Exercise {
     }
 
     private static Verdict failover(Evidence evidence) {
-        return CREATE_WITH_TWO
-                .answer(evidence)
-                .compareIfUsual(
-                        evidence.phase(QuorumScript.TWO_LEFT).get(QuorumScript.CREATED),
-                        true,
-                        "the topic was created: two of three voters are a majority, and they elected a new active controller");
+        return compare(
+                CREATE_WITH_TWO.answer(evidence),
+                evidence.phase(QuorumScript.TWO_LEFT),
+                QuorumScript.CREATED,
+                true,
+                "the topic was created: two of three voters are a majority, and they elected a new active controller");
     }
 
     private static Verdict outage(Evidence evidence) {
@@ -98,17 +99,28 @@ public final class KRaftQuorum extends Exercise {
         Prediction<Boolean> newLeader = NEW_LEADER.answer(evidence);
         Evidence phase = evidence.phase(QuorumScript.ONE_LEFT);
         return firstFailure(
-                () -> create.compareIfUsual(
-                        phase.get(QuorumScript.CREATED),
+                () -> compare(
+                        create,
+                        phase,
+                        QuorumScript.CREATED,
                         false,
                         "the request timed out: brokers do not vote, and one of three voters is not a majority"),
-                () -> writeAndRead.compareIfUsual(
-                        phase.get(QuorumScript.WRITTEN_AND_READ),
+                () -> compare(
+                        writeAndRead,
+                        phase,
+                        QuorumScript.WRITTEN_AND_READ,
                         true,
                         "a record was written with acks=all and read again: brokers keep using the metadata that they have"),
-                () -> newLeader.compareIfUsual(
-                        phase.get(QuorumScript.LEADER_CHANGED),
+                () -> compare(
+                        newLeader,
+                        phase,
+                        QuorumScript.LEADER_CHANGED,
                         false,
                         "the dead broker remained the leader: only an active controller can choose another"));
+    }
+
+    private static Verdict compare(
+            Prediction<Boolean> prediction, Evidence phase, Note<Boolean> outcome, boolean usual, String explanation) {
+        return prediction.compareIfUsual(phase.get(outcome), usual, explanation);
     }
 }
