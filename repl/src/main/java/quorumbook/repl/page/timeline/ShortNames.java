@@ -16,7 +16,7 @@ final class ShortNames {
     /** One pattern, because a part of a UUID can look like the suffix that makes a path unique: {@code /orders-4f2a-1-17}. */
     private static final Pattern PART = Pattern.compile("(?<uuid>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
             + "|(?<id>[0-9a-f]{14,}+)(?![a-z])"
-            + "|(?=\\d{10}\\b)0{5,8}(?<number>\\d{2,5})\\b"
+            + "|…?(?=\\d{10}\\b)0{5,8}(?<number>\\d{2,5})\\b"
             + "|-[0-9a-f]{4}-\\d{1,3}-\\d{1,4}\\b");
 
     private final Set<String> ids = new HashSet<>();

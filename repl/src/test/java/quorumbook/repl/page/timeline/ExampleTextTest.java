@@ -65,6 +65,11 @@ class ExampleTextTest {
     }
 
     @Test
+    void aNameThatIsShortenedAgainHasOneEllipsis() {
+        assertThat(ExampleText.brief("…0000000005, n-0000000007")).isEqualTo("…05, n-…07");
+    }
+
+    @Test
     void shortenedNamesStillDifferAndKeepTheirNumberAndTheirWatch() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
