@@ -96,17 +96,20 @@ record Episode(
                     .flatMap(trace -> trace.frames().stream())
                     .toList();
         }
-        boolean timedOut = (last instanceof Event.Called call && call.timeout().isPresent())
-                || (last instanceof Event.Awaited wait && wait.timeout().isPresent())
-                || (last instanceof Event.Violated violation
-                        && violation.timeout().isPresent());
         return history.all(Event.ThreadSeen.class).stream()
-                .filter(seen ->
-                        timedOut && steps.stream().allMatch(step -> step.note().isEmpty()))
+                .filter(seen -> isTimeout(last)
+                        && steps.stream().allMatch(step -> step.note().isEmpty()))
                 .filter(seen ->
                         !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
                 .flatMap(seen -> seen.thread().frames().stream().limit(1))
                 .toList();
+    }
+
+    private static boolean isTimeout(Event last) {
+        return (last instanceof Event.Called call && call.timeout().isPresent())
+                || (last instanceof Event.Awaited wait && wait.timeout().isPresent())
+                || (last instanceof Event.Violated violation
+                        && violation.timeout().isPresent());
     }
 
     /**
