@@ -17,6 +17,7 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.HistoryFile;
+import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.cli.terminal.PlainScreen;
@@ -129,6 +130,6 @@ class SecondReleaseDataTest {
     private static Report judged(String exercise, Path history) throws IOException {
         HistoryFile.Kept kept = HistoryFile.read(history);
         assertThat(kept.complaints()).isEmpty();
-        return Report.of(Catalogue.of(LabId.of(exercise)), kept.history());
+        return StoredHistories.judge(Catalogue.of(LabId.of(exercise)), kept.history());
     }
 }

@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -18,6 +20,7 @@ import java.util.stream.IntStream;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.ExampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
@@ -48,7 +51,7 @@ public record FailurePage(
             String exercise, History history, FailedCheck check, List<SourceFile> source) {
         String system = exercise.startsWith("kafka/") ? "Kafka" : "ZooKeeper";
         return Episode.of(history, check.events(), system).map(episode -> {
-            List<Row> rows = DiagramRows.of(episode, check);
+            List<Row> rows = DiagramRows.of(episode, check, history);
             return new FailurePage(
                     exercise,
                     check,
@@ -81,16 +84,25 @@ public record FailurePage(
                 .orElse(rows.size() - 1);
     }
 
-    /** The lines of the learner's code that the steps name, the latest first. */
+    /** The lines of the learner's code that the steps name: that of the cause, and then the latest first. */
     public List<SourceLine> lines() {
         List<Row> rows = new ArrayList<>(diagram.rows());
         Collections.reverse(rows);
+        rows.sort(Comparator.comparing(row -> !row.isCause()));
         return rows.stream().flatMap(row -> row.source().stream()).distinct().toList();
+    }
+
+    /** Says where a page was written. Terminals and IDEs make a link of the address. */
+    public static String link(Path file) {
+        return Texts.of(
+                "Step through the failing case: {0}",
+                file.toAbsolutePath().normalize().toUri());
     }
 
     /** Translated, and without the parts of names that only make them unique. */
     public static String brief(String text) {
-        return ExampleText.brief(text);
+        // A verdict may have shortened the name already.
+        return ExampleText.brief(text).replace("……", "…");
     }
 
     public static String cssClass(Enum<?> constant) {
