@@ -83,7 +83,8 @@ public final class Case extends Trial {
         } catch (Exception e) {
             run.endWith(e);
         }
-        CaseResult result = run.end.finish(run.injector, run.output(), run.data);
+        int requests = run.evidence().all(Event.Requested.class).size();
+        CaseResult result = run.end.finish(run.injector, run.output(), run.data, requests);
         run.cleanUp(result);
         return result;
     }

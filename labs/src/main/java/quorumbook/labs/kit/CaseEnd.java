@@ -45,9 +45,9 @@ final class CaseEnd {
         }
     }
 
-    synchronized CaseResult finish(Injector injector, TrialOutput output, CaseData data) {
+    synchronized CaseResult finish(Injector injector, TrialOutput output, CaseData data, int requests) {
         over = true;
         return new CaseResult(
-                injector.trace(), injector.reachedAll(), failure, check, error, output, data::writesUntil);
+                injector.trace(), injector.reachedAll(), requests, failure, check, error, output, data::writesUntil);
     }
 }

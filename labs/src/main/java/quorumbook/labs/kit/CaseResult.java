@@ -9,6 +9,7 @@ import quorumbook.labs.search.Trace;
 /**
  * How one case ended.
  *
+ * @param requests how many the workers sent
  * @param failure its events up to the expectation that was not met
  * @param check the id of the check that is charged with the failure, unless that is the check of the phase
  * @param error what the scenario threw
@@ -18,6 +19,7 @@ import quorumbook.labs.search.Trace;
 record CaseResult(
         Trace trace,
         boolean reached,
+        int requests,
         Optional<List<Event>> failure,
         Optional<String> check,
         Optional<Exception> error,

@@ -31,6 +31,7 @@ final class SearchRunner implements AutoCloseable {
     private final List<Event.SearchedCase> tried = new ArrayList<>();
     private boolean jvmsAreNew = true;
     private int notReproduced;
+    private long undisturbedRequests;
 
     /** Only a case that runs alone can end the trial. */
     private enum Scheduling {
@@ -71,12 +72,14 @@ final class SearchRunner implements AutoCloseable {
     private void search(Search search) throws Exception {
         trial.phase(search.phase);
         tried.clear();
+        undisturbedRequests = 0;
         Planner planner = new Planner(
                 runAll(search, undisturbed(search)),
                 search.budget,
                 trial.bench().given().seed());
         runAll(search, planner.followUps(runAll(search, planner.singles())));
         trial.record(at -> new Event.Searched(at, tried));
+        trial.note(Trial.REQUESTS, undisturbedRequests);
     }
 
     private List<Trace> runAll(Search search, List<Plan> plans) throws Exception {
@@ -167,6 +170,9 @@ final class SearchRunner implements AutoCloseable {
 
     private Trace count(CaseResult result, CaseOutcome outcome) {
         tried.add(new Event.SearchedCase(result.trace().plan().id(), outcome));
+        if (result.trace().plan().injections().isEmpty()) {
+            undisturbedRequests += result.requests();
+        }
         return result.trace();
     }
 

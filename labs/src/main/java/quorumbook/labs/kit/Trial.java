@@ -47,6 +47,9 @@ public sealed class Trial permits Case {
 
     public static final Note<End> END = Note.choice("trial ended", End.class);
 
+    /** Follows a search that passed. Disturbed cases do not count, because their number depends on the program. */
+    public static final Note<Long> REQUESTS = Note.number("requests in undisturbed cases");
+
     /** Absent in the first revision; see {@link Exercise.Builder#revision}. */
     static final Note<String> REVISION = Note.text("trial revision");
 

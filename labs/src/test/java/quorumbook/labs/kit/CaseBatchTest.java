@@ -26,6 +26,7 @@ class CaseBatchTest {
         return new CaseResult(
                 new Trace(THREE.get(0), List.of()),
                 true,
+                0,
                 passes ? Optional.empty() : Optional.of(List.of()),
                 Optional.empty(),
                 Optional.empty(),
