@@ -30,5 +30,18 @@
                 </dl>
             </figure>
         @endfor
+        @if(!board.quiz().isEmpty())
+            <div id="quiz">
+                <h2>Quiz <small>first answers</small></h2>
+                @if(board.projector())
+                    <details id="quiz-spoilers-${board.focus()}">
+                        <summary>Show the wrong options. They may give the exercise away.</summary>
+                        @template.classroom.quiz(board)
+                    </details>
+                @else
+                    @template.classroom.quiz(board)
+                @endif
+            </div>
+        @endif
     </section>
 </div>

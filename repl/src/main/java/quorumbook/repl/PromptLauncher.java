@@ -3,6 +3,9 @@ package quorumbook.repl;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -38,6 +41,8 @@ import quorumbook.repl.workbook.command.PromptConversation;
 final class PromptLauncher {
     /** In the playground, this command waits for the servers and prints their addresses. */
     private static final String SHOW_PLAYGROUND = "/play";
+
+    private static final String DAYS_AHEAD = "QUORUMBOOK_DAYS_AHEAD";
 
     private static final LongSupplier SEEDS = () -> ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE);
 
@@ -113,14 +118,26 @@ final class PromptLauncher {
                 PromptConversation conversation = new PromptConversation(workbook)) {
             playground.ifPresent(workbook::startPlayground);
             workbook.host().keepSpareCluster();
+            moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
             inBackground(workbook.classroom()::resume);
             if (playground.isPresent()) {
                 return InteractivePrompt.run(conversation, screen, places.typed(), SHOW_PLAYGROUND);
             }
             // Before the page is shown: the first answer waits for it, and another core may be idle.
             inBackground(() -> makeReady(program, workbook, screen));
-            screen.show(workbook.navigator().resume());
+            screen.show(workbook.navigator().resume().then(workbook.quizzes().reminder()));
             return InteractivePrompt.run(conversation, screen, places.typed());
+        }
+    }
+
+    private static void moveReviewClock(Workbook workbook, String days) {
+        if (days.matches("\\d{1,4}")) {
+            workbook.useReviewClock(
+                    Clock.offset(Clock.system(ZoneId.systemDefault()), Duration.ofDays(Integer.parseInt(days))));
+        } else if (!days.isEmpty()) {
+            workbook.screen()
+                    .show(Page.of(Span.warning(Message.of(
+                            "{0} is ignored, because '{1}' is not a number of days up to 9999.", DAYS_AHEAD, days))));
         }
     }
 

@@ -32,7 +32,10 @@ import quorumbook.repl.grading.prove.Recordings;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
 import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.quiz.QuestionProof;
+import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
 /** Tells an exercise's author whether its right answers pass and its wrong answers are caught. */
 @Command(
@@ -127,7 +130,18 @@ final class ProveCli implements Callable<Integer> {
             return STOPPED;
         }
         screen.show(output.summary());
-        return output.exitCode();
+        List<String> disagreements = replay ? questionProblems(answers, book) : List.of();
+        disagreements.forEach(problem ->
+                screen.show(Page.writing().verbatim(Tone.BAD, problem).done()));
+        return disagreements.isEmpty() ? output.exitCode() : 1;
+    }
+
+    private static List<String> questionProblems(List<Answer> answers, Book book) {
+        return answers.stream()
+                .map(Answer::exercise)
+                .distinct()
+                .flatMap(id -> QuestionProof.problems(book.lesson(id), RecordedAnswers.of(book, id)).stream())
+                .toList();
     }
 
     private void requireFittingOptions() {

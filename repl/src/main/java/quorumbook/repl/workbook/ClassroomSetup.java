@@ -22,6 +22,8 @@ final class ClassroomSetup {
                     .ifPresent(was ->
                             link.progress().restore(id, was.mark() == Standing.Mark.PASSED, was.tries(), was.hints()));
         }
+        standing.quizAnswers()
+                .forEach(answer -> link.progress().answered(answer.lesson(), answer.question(), answer.option()));
         return link;
     }
 }

@@ -9,9 +9,15 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
+import quorumbook.labs.history.HistoryFormatException;
 
 /**
  * What the checks saw, a file of JSON lines for each, so that a verdict can be judged again: {@code
@@ -44,17 +50,32 @@ final class Histories {
         } catch (FileAlreadyExistsException e) {
             return file; // two checks in one millisecond have seen the same
         }
-        for (Path old : outdated(own)) {
+        for (Path old : newestFirst(own).stream().skip(KEPT).toList()) {
             Files.deleteIfExists(old);
         }
         return file;
     }
 
-    private static List<Path> outdated(Path own) throws IOException {
+    /** The newest history that passes today's checks. */
+    Optional<History> latestPass(Lab lab) throws IOException {
+        Path own = folder.resolve(lab.id().track()).resolve(lab.id().name());
+        for (Path file : Files.isDirectory(own) ? newestFirst(own) : List.<Path>of()) {
+            try {
+                History history = HistoryFile.read(file).history();
+                if (Report.of(lab, history).outcome() == Verdict.Outcome.PASS) {
+                    return Optional.of(history);
+                }
+            } catch (HistoryFormatException e) {
+                LoggerFactory.getLogger(Histories.class).warn("Skipping a damaged history.", e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<Path> newestFirst(Path own) throws IOException {
         try (Stream<Path> files = Files.list(own)) {
             return files.filter(file -> file.toString().endsWith(ENDING))
                     .sorted(Comparator.comparing(Path::getFileName).reversed())
-                    .skip(KEPT)
                     .toList();
         }
     }

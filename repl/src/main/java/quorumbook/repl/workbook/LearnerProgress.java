@@ -6,12 +6,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.quiz.QuizAnswer;
 
 /** Writes the learner's progress as it happens, and tells how far they have come. Says so while it cannot write. */
 final class LearnerProgress {
@@ -73,9 +76,24 @@ final class LearnerProgress {
         }
     }
 
-    /** What could not be written before is written first, in its order: a disk that is full is not so for ever. */
+    /** The newest stored history of that exercise that passes. */
+    Optional<History> latestPass(Lab lab) throws IOException {
+        return journal.isEmpty()
+                ? Optional.empty()
+                : Histories.in(journal.get().beside("attempts")).latestPass(lab);
+    }
+
+    /** Earlier releases resume at the lesson of the last line. So the line names the open lesson, and its words the question's. */
+    void answered(QuizAnswer answer) {
+        write(new Journal.Entry(answer.at(), QuizAnswer.KIND, standing.latest().orElse(""), answer.words()));
+    }
+
     void write(String kind, LessonId lesson, String words) {
-        Journal.Entry entry = Standing.entry(kind, lesson.toString(), words);
+        write(Standing.entry(kind, lesson.toString(), words));
+    }
+
+    /** What could not be written before is written first, in its order: a disk that is full is not so for ever. */
+    private void write(Journal.Entry entry) {
         standing.add(entry);
         if (journal.isEmpty()) {
             return;

@@ -1,18 +1,21 @@
 package quorumbook.repl.workbook;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.repl.workbook.quiz.QuizAnswer;
 
 /** How far the learner has come: the journal, folded. */
 public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private final Set<Journal.Entry> idePasses = new HashSet<>();
+    private final List<QuizAnswer> quizAnswers = new ArrayList<>();
     private Optional<String> latest = Optional.empty();
     private boolean followsCorePath;
 
@@ -51,6 +54,11 @@ public final class Standing {
         return answersOpened.contains(id);
     }
 
+    /** Oldest first. */
+    List<QuizAnswer> quizAnswers() {
+        return List.copyOf(quizAnswers);
+    }
+
     boolean followsCorePath() {
         return followsCorePath;
     }
@@ -67,6 +75,10 @@ public final class Standing {
     }
 
     void add(Journal.Entry entry) {
+        if (entry.kind().equals(QuizAnswer.KIND)) {
+            QuizAnswer.parse(entry.at(), entry.words()).ifPresent(quizAnswers::add);
+            return;
+        }
         Lesson was = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
         lessons.put(entry.lesson(), after(was, entry));
         if (IdePasses.isOne(entry)) {

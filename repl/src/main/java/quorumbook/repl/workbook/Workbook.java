@@ -1,11 +1,18 @@
 package quorumbook.repl.workbook;
 
+import java.io.IOException;
+import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.history.History;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
@@ -24,6 +31,7 @@ public final class Workbook implements AutoCloseable {
     private final SessionHost host;
     private final LearnerData data;
     private final LessonNavigator navigator;
+    private Clock reviewClock = Clock.system(ZoneId.systemDefault());
 
     // The status line and the live page read it from their own threads.
     private volatile Optional<Playground> playground = Optional.empty();
@@ -70,6 +78,24 @@ public final class Workbook implements AutoCloseable {
 
     public Standing standing() {
         return data.progress().currentStanding();
+    }
+
+    /** @param clock decides which questions are due */
+    public void useReviewClock(Clock clock) {
+        reviewClock = clock;
+    }
+
+    public Quizzes quizzes() {
+        return new Quizzes(book, data, reviewClock);
+    }
+
+    /** The history of that exercise's last pass, if it is still known. */
+    public Optional<History> latestPass(Lab lab) throws IOException {
+        Optional<History> current = lesson().session()
+                .latestReport()
+                .filter(report -> report.lab().equals(lab.id()) && report.outcome() == Verdict.Outcome.PASS)
+                .map(Report::history);
+        return current.isPresent() ? current : data.progress().latestPass(lab);
     }
 
     public Solutions solutions() {

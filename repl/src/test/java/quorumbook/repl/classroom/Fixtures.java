@@ -58,6 +58,10 @@ public final class Fixtures {
         return new ExerciseProgress(exercise, true, true, 1, 0, Optional.empty(), Map.of());
     }
 
+    public static ExerciseProgress quizzed(String exercise, Map<String, Integer> choices) {
+        return new ExerciseProgress(exercise, true, true, 1, 0, Optional.empty(), Map.of(), Optional.of(choices));
+    }
+
     public static ExerciseProgress checked(String exercise, int checks, CheckSummary last) {
         return new ExerciseProgress(exercise, true, false, checks, 0, Optional.of(last), Map.of());
     }

@@ -119,7 +119,7 @@ class TeacherPageIT {
         while (exercises.size() < 42) {
             String name = "extra-" + exercises.size();
             exercises.add(new Curriculum.Exercise(
-                    "more/" + name, name, "More", Duration.ofMinutes(5), Map.of(), Map.of(), Map.of()));
+                    "more/" + name, name, "More", Duration.ofMinutes(5), Map.of(), Map.of(), Map.of(), List.of()));
         }
         Curriculum course = new Curriculum(Fixtures.COURSE.lessons(), exercises);
         fill(course, 299);
@@ -244,6 +244,21 @@ class TeacherPageIT {
 
             shows("#grid", "Ana");
             assertThat(value("document.querySelector('#offline').hidden")).isEqualTo("true");
+        }
+    }
+
+    @Test
+    void theWrongOptionsOfAQuizAppearAndAreFoldedOnAProjector() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            open(teacher, "", 1280);
+            teacher.join("Ana")
+                    .report(Fixtures.at(Fixtures.quizzed(
+                            "kafka/min-in-sync", Map.of("minimum-of-three", 2, "raised-the-default", 3))));
+
+            shows("#discussion", "1 chose: It succeeds, because two of three replicas are a majority.");
+            browser.picture(SCREENSHOTS.resolve("classroom-quiz.png"));
+            open(teacher, "?projector", 1280);
+            assertThat(value("document.querySelector('#quiz details').open")).isEqualTo("false");
         }
     }
 }

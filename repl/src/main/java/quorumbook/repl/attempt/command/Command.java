@@ -29,6 +29,13 @@ public enum Command {
     RESET("/reset", "restart the exercise on a clean cluster", Group.SOLVING, Scope.PROMPT),
     RETRY("/retry", "restart the exercise with new names and values", Group.SOLVING, Scope.PROMPT),
     RESTORE("/restore [--verbose]", "run the lines of your unfinished attempt again", Group.SOLVING, Scope.LESSON),
+    COMPARE(
+            "/compare [LESSON] [--all]",
+            "show your solution beside other right ones",
+            Group.AFTER_A_PASS,
+            Scope.PROMPT),
+    QUIZ("/quiz [LESSON]", "answer a few questions on a solved lesson", Group.AFTER_A_PASS, Scope.PROMPT),
+    REVIEW("/review", "answer the questions that are due again", Group.AFTER_A_PASS, Scope.PROMPT),
     PLAY("/play [zookeeper|kafka|both]", "open a cluster without an exercise", Group.SERVERS, Scope.PROMPT),
     CLUSTER("/cluster [--watch]", "show roles, sessions, watches and replicas", Group.SERVERS, Scope.EVERYWHERE),
     TIMELINE(
@@ -93,6 +100,7 @@ public enum Command {
     enum Group {
         READING("Getting around"),
         SOLVING("Solving an exercise"),
+        AFTER_A_PASS("After you have solved it"),
         SERVERS(Texts.of("Servers")),
         CODE("Your code"),
         HANDING_IN("Progress, handing in and your class"),
@@ -188,6 +196,7 @@ public enum Command {
         return switch (this) {
             case CORE, TASK, SEARCH, RESTORE -> 2;
             case CONFIG, DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
+            case COMPARE, QUIZ, REVIEW -> 4;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

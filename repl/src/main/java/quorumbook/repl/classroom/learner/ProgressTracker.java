@@ -68,6 +68,11 @@ public final class ProgressTracker {
         });
     }
 
+    /** Only the first answer is shared, because the learner has seen the right one afterwards. */
+    public void answered(LessonId id, String question, int option) {
+        change(id, entry -> entry.quizChoices.putIfAbsent(question, option));
+    }
+
     public void checked(LessonId id, Report report) {
         change(id, entry -> {
             entry.started = true;
@@ -142,6 +147,7 @@ public final class ProgressTracker {
 
     private static final class Entry {
         private final Map<String, SharedAnswer> predictions = new HashMap<>();
+        private final Map<String, Integer> quizChoices = new HashMap<>();
         private boolean started;
         private boolean passed;
         private int checks;
@@ -151,6 +157,7 @@ public final class ProgressTracker {
         Entry copy() {
             Entry copy = new Entry();
             copy.predictions.putAll(predictions);
+            copy.quizChoices.putAll(quizChoices);
             copy.started = started;
             copy.passed = passed;
             copy.checks = checks;
@@ -163,7 +170,14 @@ public final class ProgressTracker {
             Map<String, String> answers = new HashMap<>();
             predictions.forEach((question, answer) -> answers.put(question, answer.text()));
             return new ExerciseProgress(
-                    exercise, started, passed, checks, hints, lastCheck.map(each -> each.shared(welcome)), answers);
+                    exercise,
+                    started,
+                    passed,
+                    checks,
+                    hints,
+                    lastCheck.map(each -> each.shared(welcome)),
+                    answers,
+                    Optional.of(quizChoices).filter(chosen -> !chosen.isEmpty()));
         }
     }
 }

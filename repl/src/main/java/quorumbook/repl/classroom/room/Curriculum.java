@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Question;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.report.KnownMistakes;
@@ -46,7 +47,8 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises) 
             Duration estimate,
             Map<String, String> claims,
             Map<String, String> questions,
-            Map<String, List<KnownMistakes.Mistake>> mistakes) {}
+            Map<String, List<KnownMistakes.Mistake>> mistakes,
+            List<Question> quiz) {}
 
     public static Curriculum of(Book book) {
         Map<String, String> lessons = new HashMap<>();
@@ -69,7 +71,8 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises) 
                                 new LinkedHashMap<>(lab.questions()),
                                 answers.computeIfAbsent(book.answers(id), Curriculum::mistakesIn)
                                         .map(known -> known.byDigest(id.toString()))
-                                        .orElse(Map.of()))));
+                                        .orElse(Map.of()),
+                                book.lesson(id).questions())));
             }
         }
         return new Curriculum(lessons, exercises);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.lessons.Question;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.protocol.Limits;
@@ -49,12 +50,26 @@ final class ProgressMerge {
                 Math.max(old.checks(), reported.checks()),
                 Math.max(old.hints(), reported.hints()),
                 checkedAgain || check.isPresent() ? check : old.lastCheck(),
-                predictions));
+                predictions,
+                quizChoices(old, reported, exercise)));
         return checkedAgain
                         && check.isPresent()
                         && exercise.id().equals(learner.activity().lesson())
                 ? merged.withActivity(learner.activity().checked(check.get(), now))
                 : merged;
+    }
+
+    private static Optional<Map<String, Integer>> quizChoices(
+            ExerciseProgress old, ExerciseProgress reported, Curriculum.Exercise exercise) {
+        Map<String, Integer> choices = new HashMap<>(old.quizChoices().orElse(Map.of()));
+        for (Question question : exercise.quiz()) {
+            reported.quizChoices()
+                    .map(chosen -> chosen.get(question.id()))
+                    .filter(position ->
+                            position >= 1 && position <= question.options().size())
+                    .ifPresent(position -> choices.putIfAbsent(question.id(), position));
+        }
+        return Optional.of(choices).filter(chosen -> !chosen.isEmpty());
     }
 
     private static CheckSummary known(CheckSummary check, Curriculum.Exercise exercise) {

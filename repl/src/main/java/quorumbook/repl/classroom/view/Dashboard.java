@@ -18,7 +18,7 @@ import quorumbook.repl.grading.term.Term;
  * The part of the teacher's page that changes. In projector mode this model holds no name, so no template can show one.
  *
  * @param learners how many have joined and not left
- * @param focus the short name of the exercise that {@code shares}, the predictions and "not started" refer to
+ * @param focus the short name of the exercise that {@code shares}, the predictions, the quiz and "not started" refer to
  * @param lastMessage the teacher's latest message with its age, or empty
  */
 public record Dashboard(
@@ -31,6 +31,7 @@ public record Dashboard(
         Attention attention,
         List<CommonFailure> failures,
         List<Histogram> predictions,
+        List<QuizTally> quiz,
         Grid grid,
         String lastMessage,
         Enrolment enrolment) {
@@ -68,6 +69,7 @@ public record Dashboard(
                 chosen.map(exercise -> CommonFailure.in(exercise, members))
                         .orElseGet(() -> currentFailures(curriculum, members)),
                 focus.map(exercise -> Histogram.of(exercise, members)).orElse(List.of()),
+                focus.map(exercise -> QuizTally.of(exercise, members)).orElse(List.of()),
                 Grid.of(
                         curriculum,
                         all,

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import java.io.IOException;
 import java.util.Optional;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CheckCommand;
@@ -19,6 +20,23 @@ import quorumbook.repl.workbook.Workbook;
 final class CheckAndSaveCommand implements CommandHandler<Workbook> {
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
+        Reply reply = checkAndSave(workbook, words);
+        boolean passed = workbook.lesson()
+                .session()
+                .latestReport()
+                .filter(report -> report.outcome() == Verdict.Outcome.PASS)
+                .isPresent();
+        if (!passed || !workbook.screen().isAttended()) {
+            return reply;
+        }
+        return Reply.done(reply.page()
+                .then(Page.of(Span.faint(
+                        workbook.lesson().content().questions().isEmpty()
+                                ? "/compare shows other solutions."
+                                : "/compare shows other solutions, and /quiz asks a few questions on this lesson."))));
+    }
+
+    private static Reply checkAndSave(Workbook workbook, Words words) throws Exception {
         OpenLesson lesson = workbook.lesson();
         boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
         Reply reply = new CheckCommand().run(lesson.session(), words);

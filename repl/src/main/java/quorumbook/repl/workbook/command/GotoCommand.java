@@ -1,7 +1,6 @@
 package quorumbook.repl.workbook.command;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
@@ -27,25 +26,29 @@ final class GotoCommand implements CommandHandler<Workbook> {
         if (words.isEmpty()) {
             return Reply.refused("Which lesson? /lessons lists them, /goto tree opens one.");
         }
-        Optional<LessonId> found = workbook.book().syllabus().find(words.first());
-        if (found.isEmpty()) {
-            List<LessonId> near = workbook.book().syllabus().nearest(words.first());
-            return Reply.refused(
-                    near.isEmpty()
-                            ? Message.of("There is no lesson '{0}'. /lessons lists them.", words.first())
-                            : Message.of(
-                                    "There is no lesson '{0}'. Did you mean {1}? /lessons lists them.",
-                                    words.first(), near.get(0)));
-        }
+        LessonId found = lesson(workbook, words.first());
         OptionalInt step = words.rest().matches("\\d{1,9}")
                 ? OptionalInt.of(Integer.parseInt(words.rest()) - 1)
                 : OptionalInt.empty();
-        int parts = Step.of(workbook.book().lesson(found.get())).size();
+        int parts = Step.of(workbook.book().lesson(found)).size();
         if (step.isPresent() && (step.getAsInt() < 0 || step.getAsInt() >= parts)) {
             return Reply.refused(
-                    Message.of("{0} has no part {1}. Its parts are 1 to {2}.", found.get(), words.rest(), parts));
+                    Message.of("{0} has no part {1}. Its parts are 1 to {2}.", found, words.rest(), parts));
         }
-        Page lesson = workbook.navigator().visit(found.get(), step);
+        Page lesson = workbook.navigator().visit(found, step);
         return Reply.done(NavigationCommands.leavePlayground(workbook).then(lesson));
+    }
+
+    /** @throws IllegalArgumentException with a message for the learner, if no lesson has that name or abbreviation */
+    static LessonId lesson(Workbook workbook, String name) {
+        return workbook.book().syllabus().find(name).orElseThrow(() -> {
+            List<LessonId> near = workbook.book().syllabus().nearest(name);
+            return new IllegalArgumentException(
+                    near.isEmpty()
+                            ? Message.of("There is no lesson '{0}'. /lessons lists them.", name)
+                            : Message.of(
+                                    "There is no lesson '{0}'. Did you mean {1}? /lessons lists them.",
+                                    name, near.get(0)));
+        });
     }
 }

@@ -43,6 +43,9 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.TASK, new TaskCommand());
         handlers.put(Command.HINT, new HintCommand());
         handlers.put(Command.ANSWER, new AnswerCommand());
+        handlers.put(Command.COMPARE, new CompareCommand());
+        handlers.put(Command.QUIZ, new QuizCommand());
+        handlers.put(Command.REVIEW, new ReviewCommand());
         handlers.put(Command.RESTORE, new RestoreCommand());
         handlers.put(Command.PLAY, new PlayCommand());
         handlers.put(Command.TIMELINE, new TimelineCommand());

@@ -44,7 +44,15 @@ public record RecordedAnswers(List<Answer> all) {
                         .filter(judged -> judged.check().id().equals(claimed.check()))
                         .filter(judged -> judged.verdict() instanceof Verdict.Fail)
                         .findFirst()
-                        .map(judged -> new Report(report.lab(), report.seed(), List.of(judged), report.history())));
+                        .map(judged -> new Report(
+                                report.lab(), report.seed(), List.of(withoutAdvice(judged)), report.history())));
+    }
+
+    /** The commands that a failure suggests would look at the reader's own cluster. */
+    private static Report.Judged withoutAdvice(Report.Judged judged) {
+        return judged.verdict() instanceof Verdict.Fail fail
+                ? new Report.Judged(judged.check(), new Verdict.Fail(fail.expected(), fail.actual(), "", fail.events()))
+                : judged;
     }
 
     /** Empty if the recording is missing or damaged, which {@code prove --replay} reports to the author. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.BOOK;
 import static quorumbook.repl.classroom.Fixtures.TREE;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,5 +137,26 @@ class ProgressTrackerTest {
 
         assertThat(tracker.takeUnsent(WELCOME, false).exercises().get(0).predictions())
                 .isEqualTo(Map.of("why", SharedAnswer.FREE_TEXT));
+    }
+
+    @Test
+    void onlyTheFirstAnswerToAQuestionIsShared() throws Exception {
+        tracker.answered(ID, "why", 3);
+        tracker.answered(ID, "why", 1);
+
+        ProgressUpdate sent = Json.decode(Json.encode(tracker.takeUnsent(WELCOME, false)), ProgressUpdate.class);
+
+        assertThat(sent.exercises().get(0).quizChoices()).contains(Map.of("why", 3));
+    }
+
+    @Test
+    void anUpdateOfAnEarlierReleaseHasNoQuizChoices() throws Exception {
+        String released = """
+                {"lesson": "", "first": true, "exercises": [{"exercise": "zookeeper/tree", "started": true, "passed": true,
+                 "checks": 1, "hints": 0, "lastCheck": null, "predictions": {}}]}""";
+
+        ProgressUpdate read = Json.decode(released.getBytes(StandardCharsets.UTF_8), ProgressUpdate.class);
+
+        assertThat(read.exercises()).containsExactly(Fixtures.passed(TREE));
     }
 }

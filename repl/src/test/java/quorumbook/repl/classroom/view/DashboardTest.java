@@ -182,4 +182,22 @@ class DashboardTest {
         assertThat(projector.attention().hands()).hasSize(1);
         assertThat(projector.attention().stuck()).hasSize(1);
     }
+
+    @Test
+    void theQuizCountsFirstAnswersAndOnlyOptionsThatExist() throws IOException {
+        String exercise = "kafka/min-in-sync";
+        report("Ana", Fixtures.quizzed(exercise, Map.of("minimum-of-three", 2)));
+        report("Ana", Fixtures.quizzed(exercise, Map.of("minimum-of-three", 1)));
+        report("Ana", Fixtures.passed(exercise));
+        report("Ben", Fixtures.quizzed(exercise, Map.of("minimum-of-three", 2, "unknown", 1)));
+        report("Cem", Fixtures.quizzed(exercise, Map.of("minimum-of-three", 1, "shorter-lag-time", -1)));
+
+        assertThat(board().quiz()).singleElement().satisfies(tally -> {
+            assertThat(tally.right()).isEqualTo(1);
+            assertThat(tally.wrong()).singleElement().satisfies(option -> {
+                assertThat(option.text()).contains("majority");
+                assertThat(option.learners()).isEqualTo(2);
+            });
+        });
+    }
 }

@@ -1,0 +1,56 @@
+package quorumbook.repl.classroom.view;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.lessons.Question;
+import quorumbook.repl.classroom.room.Curriculum;
+
+/**
+ * The learners' first answers to one question of {@code /quiz}.
+ *
+ * @param wrong the wrong options that somebody chose, the most frequent first
+ */
+public record QuizTally(String id, String question, int answered, List<WrongOption> wrong) {
+    public record WrongOption(String text, String explanation, int learners) {}
+
+    public int right() {
+        return answered - wrong.stream().mapToInt(WrongOption::learners).sum();
+    }
+
+    /** Of the questions that somebody has answered. */
+    static List<QuizTally> of(Curriculum.Exercise exercise, List<LearnerStatus> learners) {
+        return exercise.quiz().stream()
+                .map(question -> of(exercise.id(), question, learners))
+                .filter(tally -> tally.answered() > 0)
+                .toList();
+    }
+
+    private static QuizTally of(String exercise, Question question, List<LearnerStatus> learners) {
+        List<Integer> choices = learners.stream()
+                .flatMap(each -> each.learner().progress(exercise).stream())
+                .flatMap(progress -> progress.quizChoices().stream())
+                .flatMap(chosen -> Optional.ofNullable(chosen.get(question.id())).stream())
+                .filter(position -> position <= question.options().size())
+                .toList();
+        List<WrongOption> wrong = new ArrayList<>();
+        for (int index = 0; index < question.options().size(); index++) {
+            Question.Option option = question.options().get(index);
+            int count = Collections.frequency(choices, index + 1);
+            if (!option.isRight() && count > 0) {
+                wrong.add(new WrongOption(plain(option.text()), plain(option.explanation()), count));
+            }
+        }
+        wrong.sort(Comparator.comparingInt(WrongOption::learners).reversed());
+        return new QuizTally(question.id(), plain(question.text()), choices.size(), wrong);
+    }
+
+    /** The panel is too narrow for blocks of code. */
+    private static String plain(String markdown) {
+        return markdown.replaceAll("(?ms)^(```|~~~).*?^\\1", "")
+                .replace("`", "")
+                .strip();
+    }
+}

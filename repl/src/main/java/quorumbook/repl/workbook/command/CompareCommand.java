@@ -1,0 +1,165 @@
+package quorumbook.repl.workbook.command;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.Lab;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.prove.ProofException;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.quiz.OtherSolution;
+import quorumbook.repl.workbook.quiz.ProgramComparison;
+import quorumbook.repl.workbook.quiz.RecordedAnswers;
+
+/** Shows a solved exercise's solution, what it went through, and other right answers. */
+final class CompareCommand implements CommandHandler<Workbook> {
+    private static final String ALL = "--all";
+    private static final int USUALLY_SHOWN = 2;
+
+    @Override
+    public List<String> choices(Workbook workbook, Words before) {
+        List<String> choices = new ArrayList<>(new GotoCommand().choices(workbook, before));
+        choices.add(ALL);
+        return choices;
+    }
+
+    @Override
+    public Reply run(Workbook workbook, Words words) {
+        LessonId id = words.all().stream()
+                .filter(word -> !word.equals(ALL))
+                .findFirst()
+                .map(name -> GotoCommand.lesson(workbook, name))
+                .orElseGet(() -> workbook.lesson().id());
+        String name = workbook.book().syllabus().shortName(id);
+        Optional<Lab> lab = workbook.book().lab(id);
+        if (lab.isEmpty()) {
+            return Reply.refused(
+                    Message.of("{0} has no exercise. /compare LESSON shows one that you have solved.", name));
+        }
+        if (!workbook.quizzes().isUnlocked(id)) {
+            return Reply.refused(
+                    Message.of("Solve {0} first. /compare then shows other solutions beside yours.", name));
+        }
+        try {
+            return Reply.done(
+                    page(workbook, id, lab.get(), words.all().contains(ALL) ? Integer.MAX_VALUE : USUALLY_SHOWN));
+        } catch (IOException | ProofException e) {
+            return Reply.refused(Message.of("The solutions cannot be read ({0}).", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Page page(Workbook workbook, LessonId id, Lab lab, int limit) throws IOException {
+        Book book = workbook.book();
+        Optional<String> solution = workbook.solutions().of(id);
+        Optional<History> history = workbook.latestPass(lab);
+        // Only a drill's answers depend on the seed, and its solution always names it.
+        long seed = solution.map(text -> Submission.draw(lab, text).orElse(0))
+                .or(() -> history.map(passed -> passed.given().seed()))
+                .orElse(0L);
+        RecordedAnswers answers = RecordedAnswers.of(book, id);
+        Page.Writing page = Page.writing();
+        if (lab.programs() > 0) {
+            Optional<History> model =
+                    answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);
+            page.page(
+                            history.map(own -> survived(ProgramComparison.of(own, model)))
+                                    .orElseGet(
+                                            () -> Page.of(
+                                                    Span.faint(
+                                                            "No history of your pass is stored. After another /check, this shows what your program survived."))))
+                    .gap();
+        }
+        Optional<String> own = solution.map(OtherSolution::code);
+        page.line(Span.title("Your solution"));
+        own.ifPresentOrElse(
+                code -> page.verbatim(Tone.CODE, code),
+                () -> page.line(
+                        Span.faint("It is not stored here, because you solved the exercise outside this prompt.")));
+        List<OtherSolution> others = OtherSolution.of(
+                Translator.current().lesson(book.lesson(id)),
+                lab,
+                book.syllabus().showsAnswers() ? answers.right() : List.of(),
+                seed);
+        return page.page(others(others, own, limit, book.syllabus().shortName(id)))
+                .done();
+    }
+
+    private static Page survived(ProgramComparison comparison) {
+        List<String> header = List.of(
+                Message.of("situation"),
+                Message.of("cases passed"),
+                Message.of("your requests"),
+                Message.of("model answer"));
+        int columns = comparison.hasRequests() ? (comparison.hasModelRequests() ? 4 : 3) : 2;
+        List<List<Span>> rows = comparison.phases().stream()
+                .map(phase -> List.of(
+                                Span.plain(Message.of(phase.name())),
+                                count(Optional.of(phase.cases())),
+                                count(phase.requests()),
+                                count(phase.modelRequests()))
+                        .subList(0, columns))
+                .toList();
+        return Page.writing()
+                .line(Span.title("What your program survived"))
+                .table(header.subList(0, columns), rows)
+                .line(Span.faint(aboutRequests(comparison)))
+                .done();
+    }
+
+    private static Span count(Optional<Long> count) {
+        return Span.plain(count.map(String::valueOf).orElse("-"));
+    }
+
+    private static String aboutRequests(ProgramComparison comparison) {
+        if (!comparison.hasRequests()) {
+            return "The history of your pass has no request counts, so none are compared.";
+        }
+        return comparison.hasModelRequests()
+                ? "Requests are counted in the same undisturbed cases, and can vary with timing."
+                : "Requests are counted in the undisturbed cases. This copy has no such counts for the model answer.";
+    }
+
+    private static Page others(List<OtherSolution> all, Optional<String> own, int limit, String lesson) {
+        Page.Writing page = Page.writing();
+        List<OtherSolution> others = new ArrayList<>();
+        for (OtherSolution each : all) {
+            if (own.isPresent() && each.code().map(CompareCommand::compact).equals(own.map(CompareCommand::compact))) {
+                page.markdown(each.advice());
+            } else {
+                others.add(each);
+            }
+        }
+        for (OtherSolution each : others.subList(0, Math.min(limit, others.size()))) {
+            page.gap()
+                    .line(Span.title(Message.of("Another solution ({0})", each.name())))
+                    .markdown(each.advice());
+            each.code().ifPresent(code -> page.verbatim(Tone.CODE, code));
+        }
+        if (others.isEmpty()) {
+            page.gap().line(Span.faint("There is no other solution to show."));
+        } else if (others.stream().allMatch(each -> each.code().isEmpty())) {
+            page.gap().line(Span.faint("This course or edition does not show the code of other solutions."));
+        }
+        if (others.size() > limit) {
+            page.gap()
+                    .line(Span.faint(Message.of("/compare {0} --all shows {1} more.", lesson, others.size() - limit)));
+        }
+        return page.done();
+    }
+
+    private static String compact(String code) {
+        return code.replaceAll("(?m)^\\s*//.*|\\s", "");
+    }
+}

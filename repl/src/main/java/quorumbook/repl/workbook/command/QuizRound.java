@@ -1,0 +1,163 @@
+package quorumbook.repl.workbook.command;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.Report;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Question;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Verdicts;
+import quorumbook.repl.grading.prove.ProofException;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.Quizzes;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.quiz.RecordedAnswers;
+
+/** Asks some questions one after the other, and stores each answer as soon as it is given. */
+final class QuizRound {
+    private static final String QUIT = "q";
+
+    private final Workbook workbook;
+    private int answered;
+    private int right;
+
+    /** A command that was typed instead of an answer. It ends the round, and then runs. */
+    private Optional<String> command = Optional.empty();
+
+    private QuizRound(Workbook workbook) {
+        this.workbook = workbook;
+    }
+
+    static Reply run(Workbook workbook, List<Quizzes.Item> items) {
+        if (!workbook.screen().isAttended()) {
+            return Reply.refused("Questions need a terminal, because a script cannot answer them.");
+        }
+        QuizRound round = new QuizRound(workbook);
+        for (int index = 0; index < items.size(); index++) {
+            String heading = Message.of(
+                    "Question {0} of {1}: {2}",
+                    index + 1,
+                    items.size(),
+                    workbook.book().title(items.get(index).lesson()));
+            boolean continues = index == 0
+                    || round.read(Message.of("Press Enter for the next question, or q to stop: "))
+                            .isPresent();
+            if (!continues || !round.ask(items.get(index), heading)) {
+                break;
+            }
+        }
+        workbook.screen().show(round.summary());
+        return round.command.map(Reply::run).orElseGet(() -> Reply.done(Page.empty()));
+    }
+
+    /** Returns whether the learner answered. */
+    private boolean ask(Quizzes.Item item, String heading) {
+        Question question = item.question().withTexts(Translator.current()::markdown);
+        List<Question.Option> shown = new ArrayList<>(question.options());
+        Collections.shuffle(shown);
+        StringBuilder markdown = new StringBuilder(question.text()).append("\n\n");
+        for (int index = 0; index < shown.size(); index++) {
+            // The parenthesis starts a new list, even if the question ends with a numbered one.
+            markdown.append(index + 1)
+                    .append(") ")
+                    .append(shown.get(index).text())
+                    .append('\n');
+        }
+        workbook.screen()
+                .show(Page.writing()
+                        .gap()
+                        .line(Span.title(heading))
+                        .markdown(markdown.toString())
+                        .gap()
+                        .done());
+        Optional<Question.Option> chosen = choice(shown.size()).map(shown::get);
+        chosen.ifPresent(option -> {
+            workbook.quizzes().answer(item, question.options().indexOf(option));
+            answered++;
+            right += option.isRight() ? 1 : 0;
+            Page failure = question.recording()
+                    .map(claimed -> failure(item.lesson(), claimed))
+                    .orElse(Page.empty());
+            // As one page, so that a long failure is paged and does not scroll the explanation away.
+            workbook.screen().show(explanation(option, shown).then(failure));
+        });
+        return chosen.isPresent();
+    }
+
+    /** An index among the shown options; empty if the learner stops. */
+    private Optional<Integer> choice(int count) {
+        while (true) {
+            Optional<String> line = read(Message.of("Your answer (1-{0}, or q to stop): ", count));
+            if (line.isEmpty() || line.get().matches("[1-" + count + "][.)]?")) {
+                return line.map(number -> number.charAt(0) - '1');
+            }
+        }
+    }
+
+    /** Empty if the learner stops. */
+    private Optional<String> read(String prompt) {
+        Optional<String> line =
+                workbook.screen().ask(Translator.current().text(prompt)).map(String::strip);
+        command = line.filter(text -> text.startsWith("/"));
+        // A Chinese input method types full-width digits.
+        return line.map(text -> Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .filter(text -> command.isEmpty() && !text.equalsIgnoreCase(QUIT));
+    }
+
+    private static Page explanation(Question.Option chosen, List<Question.Option> shown) {
+        Page.Writing page = Page.writing()
+                .line(chosen.isRight() ? Span.good("✓ That is right.") : Span.bad("✗ That is not right."))
+                .markdown(chosen.explanation());
+        IntStream.range(0, shown.size())
+                .filter(index -> shown.get(index).isRight() && !chosen.isRight())
+                .forEach(index -> page.line(Span.good(Message.of("The right answer is {0}.", index + 1)))
+                        .markdown(shown.get(index).explanation()));
+        return page.done();
+    }
+
+    /** Without the recordings, as in the student's edition, only the check is named. */
+    private Page failure(LessonId lesson, Question.RecordedFailure claimed) {
+        Optional<Report> recorded = recorded(lesson, claimed);
+        if (recorded.isPresent()) {
+            return Page.writing()
+                    .gap()
+                    .line(Span.strong("This happened in a recorded run on real servers:"))
+                    .page(Verdicts.claims(recorded.get()))
+                    .done();
+        }
+        return workbook.book().lab(lesson).stream()
+                .flatMap(lab -> lab.checks().stream())
+                .filter(check -> check.id().equals(claimed.check()))
+                .findFirst()
+                .map(check -> Page.of(Span.faint(Message.of("On real servers, this check fails: {0}", check.claim()))))
+                .orElse(Page.empty());
+    }
+
+    private Optional<Report> recorded(LessonId lesson, Question.RecordedFailure claimed) {
+        try {
+            return RecordedAnswers.of(workbook.book(), lesson).failure(claimed);
+        } catch (ProofException e) {
+            LoggerFactory.getLogger(QuizRound.class).warn("The answers of {} cannot be read.", lesson, e);
+            return Optional.empty();
+        }
+    }
+
+    private Page summary() {
+        if (answered == 0) {
+            return Page.empty();
+        }
+        return Page.writing()
+                .gap()
+                .line(Span.strong(Message.of("You got {0} of {1} right.", right, answered)))
+                .page(ReviewCommand.outlook(workbook.quizzes()))
+                .done();
+    }
+}

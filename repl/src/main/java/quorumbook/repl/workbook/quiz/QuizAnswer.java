@@ -1,0 +1,37 @@
+package quorumbook.repl.workbook.quiz;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.lessons.LessonId;
+
+/**
+ * One answer to one question, as the journal stores it.
+ *
+ * @param option its position in the lesson's file, from 1
+ */
+public record QuizAnswer(Instant at, LessonId lesson, String question, int option, boolean isRight) {
+    /** The kind of its line in the journal. */
+    public static final String KIND = "quiz";
+
+    private static final Pattern WORDS = Pattern.compile("(\\S+) (\\S+) (\\d{1,2}) (right|wrong)( .*)?");
+
+    public String words() {
+        return lesson + " " + question + " " + option + (isRight ? " right" : " wrong");
+    }
+
+    /** Empty if the words are not those of an answer. */
+    public static Optional<QuizAnswer> parse(Instant at, String words) {
+        Matcher found = WORDS.matcher(words);
+        return found.matches()
+                ? LessonId.parse(found.group(1))
+                        .map(lesson -> new QuizAnswer(
+                                at,
+                                lesson,
+                                found.group(2),
+                                Integer.parseInt(found.group(3)),
+                                found.group(4).equals("right")))
+                : Optional.empty();
+    }
+}

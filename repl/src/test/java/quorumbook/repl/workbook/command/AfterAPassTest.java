@@ -1,0 +1,164 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Question;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.IdePasses;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Quizzes;
+import quorumbook.repl.workbook.Workbook;
+
+/** /compare, /quiz and /review, none of which may need a server. */
+class AfterAPassTest extends AtThePrompt {
+    private static final LessonId WATCHES = LessonId.of("zookeeper/one-shot-watches");
+    private static final Instant TODAY = Instant.parse("2030-01-01T12:00:00Z");
+
+    private Journal journal() {
+        return Journal.at(folder.resolve("progress.journal"));
+    }
+
+    /** Starts the workbook again, with a learner who will give these answers. */
+    private CapturingScreen start(Path home, int daysLater, String... answers) {
+        CapturingScreen attended = new CapturingScreen(answers);
+        workbook.close();
+        workbook = new Workbook(program, Book.in(home), attended, Optional.of(journal()), () -> 1, () -> {
+            throw new ClusterException("No servers.");
+        });
+        workbook.useReviewClock(Clock.fixed(TODAY.plus(Duration.ofDays(daysLater)), ZoneOffset.UTC));
+        dialogue = new PromptConversation(workbook);
+        workbook.navigator().resume();
+        return attended;
+    }
+
+    @Test
+    void anUnsolvedExerciseGivesNothingAway() {
+        CapturingScreen shown = start(HOME, 0, "1");
+
+        assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/compare one-shot")).isEqualTo(Turn.FAILED);
+        assertThat(shown.text()).doesNotContain("getData");
+    }
+
+    @Test
+    void theOptionThatWasShownFirstIsStoredAndExplainedWithTheRecordedFailure() throws IOException {
+        IdePasses.record(journal(), WATCHES);
+        CapturingScreen shown = start(HOME, 0, "9", "", "１", "q");
+
+        dialogue.submit("/quiz one-shot");
+
+        List<Question.Option> options =
+                workbook.quizzes().of(WATCHES).get(0).question().options();
+        Question.Option chosen = options.stream()
+                .filter(option -> shown.text().contains("1) " + option.text()))
+                .findFirst()
+                .orElseThrow();
+        assertThat(shown.text())
+                .contains(chosen.explanation(), options.get(0).explanation(), "another client sets a new value")
+                .doesNotContain("Question 2", "/timeline");
+        // Released versions resume at the lesson of the last line.
+        assertThat(journal().read())
+                .last()
+                .isEqualTo(new Journal.Entry(
+                        TODAY,
+                        "quiz",
+                        workbook.lesson().id().toString(),
+                        "%s gap-between-requests %d %s"
+                                .formatted(
+                                        WATCHES, options.indexOf(chosen) + 1, chosen.isRight() ? "right" : "wrong")));
+    }
+
+    @Test
+    void aMissedQuestionIsDueFirstAfterARestart() throws IOException {
+        IdePasses.record(journal(), WATCHES);
+        start(HOME, 0);
+        List<Quizzes.Item> items = workbook.quizzes().of(WATCHES);
+        workbook.quizzes().answer(items.get(0), 0);
+        workbook.quizzes().answer(items.get(2), 1);
+        assertThat(workbook.quizzes().reminder().isEmpty()).isTrue();
+
+        CapturingScreen shown = start(HOME, 1, "1");
+        assertThat(workbook.quizzes().reminder().plainText()).startsWith("1 question is due");
+        dialogue.submitAll("/review\n/review");
+
+        assertThat(shown.text())
+                .contains("Question 1 of 1", "counted 37", "No question is due.", "/quiz one-shot-watches has");
+    }
+
+    @Test
+    void aCommandEndsTheRoundAndRuns() throws IOException {
+        IdePasses.record(journal(), WATCHES);
+        start(HOME, 0, "/exit");
+
+        assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(Turn.LEAVE);
+    }
+
+    @Test
+    void aQuestionThatTheCourseNoLongerHasIsNotDue() throws IOException {
+        for (String words : List.of(WATCHES + " gone 1 wrong", "gone/lesson why 1 wrong", "damaged")) {
+            journal().append(new Journal.Entry(TODAY, "quiz", "", words));
+        }
+        start(HOME, 9);
+
+        assertThat(workbook.quizzes().due()).isEmpty();
+    }
+
+    @Test
+    void compareShowsTwoOtherSolutionsAndSaysWhatItLacks() throws IOException {
+        IdePasses.record(journal(), WATCHES);
+        CapturingScreen shown = start(HOME, 0);
+        workbook.solutions().keep(WATCHES, "// header\nvoid follow(String mine) {}\n");
+
+        dialogue.submit("/compare one-shot");
+
+        assertThat(shown.text())
+                .contains("String mine", "Choose a blocking loop", "events.take()", "Choose callbacks")
+                .contains("No history of your pass", "--all shows")
+                .doesNotContain("// header", "addWatch");
+    }
+
+    @Test
+    void compareKeepsTheOtherCausesOfADrillSecret() throws IOException {
+        LessonId drill = LessonId.of("zookeeper/missing-server");
+        IdePasses.record(journal(), drill);
+        CapturingScreen shown = start(HOME, 0);
+        workbook.solutions().keep(drill, "// cause: wrong-id\n/start zk3\n");
+
+        dialogue.submit("/compare missing-server --all");
+
+        assertThat(shown.text()).contains("(answer-wrong-id)").doesNotContain("(answer)", "moved-log-folder");
+    }
+
+    @Test
+    void withoutTheAnswersThereAreStillQuestionsAndAdvice() throws IOException {
+        Path student = Files.createDirectory(folder.resolve("student"));
+        Files.createDirectories(student.resolve("lessons/zookeeper"));
+        Files.createDirectories(student.resolve("lessons/welcome"));
+        for (String file :
+                List.of("syllabus.yaml", WATCHES + ".md", workbook.lesson().id() + ".md")) {
+            Files.copy(HOME.resolve("lessons/" + file), student.resolve("lessons/" + file));
+        }
+        IdePasses.record(journal(), WATCHES);
+        CapturingScreen shown = start(student, 0, "1");
+
+        dialogue.submitAll("/quiz one-shot\n/compare one-shot");
+
+        assertThat(shown.text())
+                .contains("On real servers, this check fails: a write", "Choose callbacks", "does not show the code")
+                .doesNotContain("void follow");
+    }
+}
