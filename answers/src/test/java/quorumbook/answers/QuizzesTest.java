@@ -2,17 +2,22 @@ package quorumbook.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.Lab;
+import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.lessons.AnswerNote;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Lint;
 import quorumbook.lessons.Question;
 import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.workbook.quiz.QuestionProof;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
 
@@ -30,6 +35,45 @@ class QuizzesTest {
         assertThat(Lint.ofLesson(lesson.source())).isEmpty();
         assertThat(QuestionProof.problems(lesson, new RecordedAnswers(Answers.of(lab))))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void everyExerciseHasTwoToFourQuestionsAndSaysWhenToChooseTwoAnswers(Lab lab) {
+        Lesson lesson = lesson(lab);
+
+        assertThat(lesson.questions())
+                .as("the quiz blocks of %s; see docs/quizzes.md", lesson.source())
+                .hasSizeBetween(2, 4)
+                .anyMatch(question -> question.recording().isPresent());
+        assertThat(lesson.answerNotes())
+                .as("the compare blocks of %s", lesson.source())
+                .hasSizeGreaterThanOrEqualTo(2);
+    }
+
+    /** Chance gives a quarter with four options, and a third with three. */
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void choosingTheLongestOrTheShortestOptionIsNoStrategy(String language) {
+        Translator translator = Answers.BOOK.languages().load(language);
+        List<Question> questions = Catalogue.labs().stream()
+                .flatMap(lab -> translator.lesson(lesson(lab)).questions().stream())
+                .toList();
+        Comparator<Question.Option> byLength =
+                Comparator.comparingInt(option -> option.text().length());
+
+        for (Comparator<Question.Option> order : List.of(byLength, byLength.reversed())) {
+            long wins = questions.stream()
+                    .filter(question -> Collections.max(
+                                    question.options(), order.thenComparing(option -> !option.isRight()))
+                            .isRight())
+                    .count();
+            assertThat(100 * wins / questions.size())
+                    .as(
+                            "percent of the questions whose right option is the %s",
+                            order.equals(byLength) ? "longest" : "shortest")
+                    .isLessThanOrEqualTo(40);
+        }
     }
 
     /** The student's edition has the lessons, and so the questions. */
