@@ -23,6 +23,7 @@ final class Addresses {
     static final Note<Long> RETENTION = Note.number("retention of the addresses in ms");
     static final Note<Long> TOMBSTONE_RETENTION = Note.number("retention of tombstones in ms");
     static final Note<Long> DIRTY_PERCENT = Note.number("percentage of new data that the cleaner waits for");
+    static final Note<Long> DELAY = Note.number("delay of the cleaner in ms");
     static final Note<List<String>> OUTDATED = Note.words("keys with outdated values", ", ");
     static final Note<List<String>> OF_CUSTOMER = Note.words("values of the deleted customer", ", ");
     static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
@@ -64,6 +65,7 @@ final class Addresses {
         trial.note(
                 TOMBSTONE_RETENTION, Long.parseLong(TopicProbe.setting(bench.admin(), topic, "delete.retention.ms")));
         trial.note(DIRTY_PERCENT, dirtyPercent(bench, topic));
+        trial.note(DELAY, delayMillis(bench, topic));
         boolean compacts =
                 TopicProbe.setting(bench.admin(), topic, "cleanup.policy").contains("compact");
         writeUntilCleaned(trial, topic, compacts ? TIMEOUT : Duration.ZERO);
@@ -87,6 +89,15 @@ final class Addresses {
         long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
         double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
         return lag <= TIMEOUT.toMillis() ? 0 : Math.round(100 * ratio);
+    }
+
+    /** How long the settings let the cleaner wait if a tenth of the topic is new. Measuring it would depend on the machine. */
+    private static long delayMillis(Bench bench, String topic) throws Exception {
+        long lag = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "max.compaction.lag.ms"));
+        long roll = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "segment.ms"));
+        long minimum = Long.parseLong(TopicProbe.setting(bench.admin(), topic, "min.compaction.lag.ms"));
+        double ratio = Double.parseDouble(TopicProbe.setting(bench.admin(), topic, "min.cleanable.dirty.ratio"));
+        return Math.max(minimum, Math.round(100 * ratio) <= 10 ? Math.min(roll, lag) : lag);
     }
 
     private static Stream<Optional<String>> values(List<TopicRecord> records, String key) {

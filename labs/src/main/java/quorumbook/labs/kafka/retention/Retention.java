@@ -23,6 +23,9 @@ public final class Retention extends Exercise {
             "first-offset",
             "With a retention of three days, what will be the first offset that a consumer can read?",
             AnswerType.number());
+    /** The task says "about five seconds". */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(6);
+
     private static final String SETTINGS = "kafka-configs --describe --topic {0}";
     private static final String RECORDS =
             "kafka-console-consumer --topic {0} --from-beginning --formatter-property print.key=true";
@@ -120,11 +123,18 @@ public final class Retention extends Exercise {
                     .actual("these keys still have outdated values: {0}", outdated);
         }
         long dirty = evidence.get(Addresses.DIRTY_PERCENT);
-        return dirty <= 10
+        if (dirty > 10) {
+            return evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
+                    .see(SETTINGS, topic)
+                    .actual("the cleaner waits until {0}% of it is new", dirty);
+        }
+        // Earlier releases did not record it.
+        long delay = evidence.find(Addresses.DELAY).orElse(0L);
+        return delay <= MAX_DELAY.toMillis()
                 ? pass("the cleaner has removed the outdated values")
-                : evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
+                : evidence.expected("an outdated value disappears from {0} within about five seconds", topic)
                         .see(SETTINGS, topic)
-                        .actual("the cleaner waits until {0}% of it is new", dirty);
+                        .actual("its settings let the cleaner wait {0} ms", delay);
     }
 
     private static Verdict deleted(Evidence evidence) {
