@@ -2,7 +2,7 @@ package quorumbook.labs.kafka.idempotence;
 
 import java.time.Duration;
 
-/** Decides how long requests are lost. The task's two minutes are too long for a check, so this finds only the lower limits. */
+/** Decides how long requests are lost. It finds short time limits in the program's own code, which no setting shows. */
 final class Outage {
     static final Duration LENGTH = Duration.ofSeconds(11);
 

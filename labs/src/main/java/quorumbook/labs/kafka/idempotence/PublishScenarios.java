@@ -15,12 +15,15 @@ import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.probe.TopicProbe;
 
 /** The scenarios for {@code publish}. Each ends by comparing its topic with the values of all calls. */
 final class PublishScenarios {
     /** Longer than the starter file waits before it sends a record again. */
     static final Duration LATENESS = Duration.ofSeconds(4);
+
+    private static final Duration KEEPS_TRYING = Duration.ofMinutes(2);
 
     private final Case run;
     private final Worker producer;
@@ -80,6 +83,31 @@ final class PublishScenarios {
                 producer,
                 Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
         publish(3).expectEachOnceInOrder();
+        List<ClientSettings> producers = producer.kafkaClients().stream()
+                .filter(client -> client.type() == ClientSettings.Type.PRODUCER)
+                .toList();
+        if (producers.isEmpty()) {
+            throw new ClusterException("The lab could not read the settings of your producer.");
+        }
+        producers.forEach(this::expectToKeepTrying);
+    }
+
+    /** The outage is far shorter than the task's two minutes, so the settings have to show the rest. */
+    private void expectToKeepTrying(ClientSettings settings) {
+        String expected = "the producer would keep trying for two minutes";
+        long timeout = settings.number("delivery.timeout.ms").orElseThrow();
+        run.expect(
+                timeout >= KEEPS_TRYING.toMillis(), expected, "it gives up after delivery.timeout.ms={0}", timeout);
+        long retries = settings.number("retries").orElseThrow();
+        long longestPause = Math.max(
+                settings.number("retry.backoff.max.ms").orElseThrow(),
+                settings.number("reconnect.backoff.max.ms").orElseThrow());
+        run.expect(
+                (double) retries * longestPause >= KEEPS_TRYING.toMillis(),
+                expected,
+                "it gives up after retries={0}, with about {1} ms between two attempts",
+                retries,
+                longestPause);
     }
 
     private PublishScenarios publish(int count) throws Exception {
