@@ -96,8 +96,7 @@ final class PublishScenarios {
     private void expectToKeepTrying(ClientSettings settings) {
         String expected = "the producer would keep trying for two minutes";
         long timeout = settings.number("delivery.timeout.ms").orElseThrow();
-        run.expect(
-                timeout >= KEEPS_TRYING.toMillis(), expected, "it gives up after delivery.timeout.ms={0}", timeout);
+        run.expect(timeout >= KEEPS_TRYING.toMillis(), expected, "it gives up after delivery.timeout.ms={0}", timeout);
         long retries = settings.number("retries").orElseThrow();
         long longestPause = Math.max(
                 settings.number("retry.backoff.max.ms").orElseThrow(),
