@@ -3,11 +3,13 @@
 const MESSAGE_MILLIS = 5000;
 const byId = id => document.getElementById(id);
 const texts = byId('message').dataset;
+/** A recorded run has all its frames in the page, and no workbook behind it. */
+const recorded = byId('recorded')?.content;
 
 /** The frame that is shown or being loaded; null while the page is live. */
 let frozenAt = null;
-let liveStage = byId('stage').cloneNode(true);
-let connected = false;
+let liveStage = recorded?.lastElementChild ?? byId('stage').cloneNode(true);
+let connected = Boolean(recorded);
 /** Counts changes of what is shown, so that a slow response cannot replace a later one. */
 let request = 0;
 let messageTimer;
@@ -89,7 +91,8 @@ async function freeze(id) {
   const ours = ++request;
   frozenAt = id ?? frames().at(-1);
   try {
-    const response = await fetch(id === undefined ? 'frame' : `frame?id=${id}`);
+    const response = recorded ? new Response(recorded.querySelector(`[data-shown="${frozenAt}"]`).outerHTML)
+      : await fetch(id === undefined ? 'frame' : `frame?id=${id}`);
     const text = await response.text();
     if (ours !== request) return;
     if (!response.ok) {
@@ -217,5 +220,10 @@ function connect() {
   });
 }
 
-document.addEventListener('visibilitychange', connect);
-connect();
+if (recorded) {
+  frozenAt = frames()[0];
+  updateControls();
+} else {
+  document.addEventListener('visibilitychange', connect);
+  connect();
+}
