@@ -39,6 +39,7 @@ import quorumbook.repl.page.Screen;
             ProveCli.class,
             NewCli.class,
             TranslateCli.class,
+            SiteCli.class,
             DoctorCli.class,
             IdeCli.class,
             LabCli.class,

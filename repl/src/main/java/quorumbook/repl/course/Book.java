@@ -160,6 +160,11 @@ public final class Book {
         return read(folderWith(file).resolve(file)).map(Translator.current()::comments);
     }
 
+    /** For the site's front page: a line that names a wrong answer, and then those of its lines that may be published. */
+    public Optional<String> failureExcerpt(LessonId id) {
+        return read(lesson(id).source().resolveSibling(id.name() + ".failure.jsh"));
+    }
+
     private static Optional<String> read(Path file) {
         try {
             return Files.exists(file) ? Optional.of(SavedText.read(file)) : Optional.empty();

@@ -25,6 +25,7 @@ import quorumbook.lessons.Difficulty;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Syllabus;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Paragraphs;
@@ -64,7 +65,8 @@ public final class Extractor {
             new Area(
                     "servers",
                     LABS + "(cluster/(?!config)|sandbox/ResourceLimit\\.|fault/|observe/|await/|workload/).*|" + REPL
-                            + "runtime/.*"));
+                            + "runtime/.*"),
+            new Area("site", JTE + "site/.*"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");
@@ -117,6 +119,9 @@ public final class Extractor {
         Paragraphs.ofLesson(book.lesson(id), collector(name, ""));
         book.starter(id)
                 .ifPresent(starter -> Paragraphs.ofComments(starter, collector(name, "a comment in the starter")));
+        book.failureExcerpt(id)
+                .map(excerpt -> excerpt.substring(excerpt.indexOf('\n') + 1))
+                .ifPresent(code -> Paragraphs.ofComments(code, collector(name, "a comment on the site's front page")));
         book.lab(id)
                 .map(lab -> lab.getClass().getPackageName().replace('.', '/'))
                 .ifPresent(folder -> java.forEach((file, texts) -> {
@@ -161,6 +166,11 @@ public final class Extractor {
                         .map(Extractor::word)
                         .toList());
         addAreas(home);
+        add(
+                "messages/site",
+                CommonQuestions.in(home).stream()
+                        .map(question -> new SourceText(question.english(), false, "a common question"))
+                        .toList());
         add(
                 "messages/glossary",
                 Glossary.entries().stream()

@@ -47,7 +47,7 @@ public record MachineNames(Map<Path, String> folders, String user, String host) 
     }
 
     /** Replaces them in JSON or plain text. */
-    String removeFrom(String text) {
+    public String removeFrom(String text) {
         String result = text;
         // The longest first: the state folder usually lies inside the user's home.
         for (Path folder : folders.keySet().stream()

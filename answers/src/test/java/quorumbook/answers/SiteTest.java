@@ -1,0 +1,167 @@
+package quorumbook.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.site.Site;
+import quorumbook.repl.site.SiteRenderer;
+import quorumbook.repl.site.data.LessonData;
+
+/** The site of the built-in course, compared with the answers. */
+class SiteTest {
+    private static final LessonId LOCK = LessonId.of("zookeeper/lock");
+
+    /** Shorter lines say nothing about a solution. */
+    private static final int TELLING_LENGTH = 20;
+
+    private static Map<String, String> site;
+
+    @BeforeAll
+    static void render() throws IOException {
+        site = siteOf(Answers.HOME);
+    }
+
+    private static Map<String, String> siteOf(Path home) throws IOException {
+        return SiteRenderer.render(Site.of(Book.in(home), Places.ofThisUser(), Optional.empty()), home);
+    }
+
+    /** An answer may repeat the lesson's own examples, and a question shows the lines around a mistake. */
+    @Test
+    void noPageHasThreeLinesOfARightAnswerUnlessTheLessonHasThem() throws IOException {
+        String shared = textOf("index.html", "glossary.html", "questions.html");
+        for (Answer answer : Answers.all().stream().filter(Answer::isRight).toList()) {
+            String lesson = compact(
+                    Files.readString(Answers.BOOK.lesson(answer.exercise()).source()));
+            String pages =
+                    shared + textOf("lessons/" + answer.exercise() + ".html", "runs/" + answer.exercise() + ".html");
+            List<String> lines = code(answer.text());
+            Stream<String> passages = IntStream.rangeClosed(0, Math.max(0, lines.size() - 3))
+                    .mapToObj(first -> String.join("", lines.subList(first, Math.min(lines.size(), first + 3))));
+
+            assertThat(passages.filter(text -> text.length() > 2 * TELLING_LENGTH && !lesson.contains(text))
+                            .filter(pages::contains))
+                    .as(answer.id())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theWrongLockShowsItsCreateAndNoOtherRequestOfASolution() throws IOException {
+        Path history = Answers.BOOK.lesson(LOCK).source().resolveSibling("lock.failure.jsonl");
+        String published =
+                textOf("index.html") + compact(Files.readString(history).replace("\\\"", "\""));
+        List<String> requests = Answers.right(Answers.BOOK.lab(LOCK).orElseThrow()).stream()
+                .flatMap(answer -> code(answer.text()).stream())
+                .filter(line -> line.length() > TELLING_LENGTH && line.matches(".*(zk\\.|sort|Latch).*"))
+                .toList();
+
+        assertThat(published).contains("again(()->zk.create(lock+\"/n-\"");
+        assertThat(requests).isNotEmpty().noneMatch(published::contains);
+    }
+
+    @Test
+    void theWrongLocksLinesAreThoseThatRan() {
+        String excerpt = Answers.BOOK.failureExcerpt(LOCK).orElseThrow();
+        String name = excerpt.lines().findFirst().orElseThrow().replace("// recording: ", "");
+
+        assertThat(code(Answers.withIds(List.of(LOCK + "/" + name)).get(0).text()))
+                .containsSubsequence(code(excerpt));
+    }
+
+    @Test
+    void anEditionWithoutAnswersWritesTheSameSite(@TempDir Path home) throws IOException {
+        for (String folder : List.of("lessons", "docs")) {
+            try (Stream<Path> files = Files.walk(Answers.HOME.resolve(folder))) {
+                for (Path file : files.filter(each -> each.toString().matches(".*\\.(md|po|yaml|jsh|jsonl?)"))
+                        .toList()) {
+                    Path copy = home.resolve(Answers.HOME.relativize(file));
+                    Files.createDirectories(copy.resolveSibling(""));
+                    Files.copy(file, copy);
+                }
+            }
+        }
+        Map<String, String> students = siteOf(home);
+
+        assertThat(students.keySet()).isEqualTo(site.keySet());
+        assertThat(site.keySet().stream().filter(name -> !site.get(name).equals(students.get(name))))
+                .isEmpty();
+    }
+
+    @Test
+    void lessonPagesAreSmallAndHaveTheirValues() {
+        site.forEach((name, html) -> {
+            if (name.contains("lessons/")) {
+                assertThat(html.getBytes(UTF_8).length).as(name).isLessThan(300_000);
+                assertThat(html.matches("(?s).*\\$\\{[a-z]\\w*}.*")).as(name).isFalse();
+            }
+        });
+    }
+
+    @Test
+    void theLessonsOnElectionsTheIsrAndTheHighWatermarkHaveARun() {
+        assertThat(site.keySet())
+                .contains(
+                        "runs/zookeeper/first-start.html",
+                        "runs/zookeeper/later-election.html",
+                        "runs/kafka/min-in-sync.html",
+                        "zh/runs/kafka/high-watermark.html");
+    }
+
+    /** Like a missing translation, missing output does not fail the build: editing a lesson must not need servers. */
+    @Test
+    void listsTheExamplesWithoutOutput() throws IOException {
+        List<Lesson> lessons = Answers.BOOK.syllabus().lessons().stream()
+                .map(Answers.BOOK::lesson)
+                .toList();
+        List<String> without = lessons.stream()
+                .flatMap(lesson -> new LessonData(lesson)
+                        .examplesWithoutOutput().stream()
+                                .map(run -> "lessons/%s.md:%d".formatted(lesson.id(), run.line())))
+                .toList();
+        Files.write(Files.createDirectories(Path.of("target")).resolve("examples-without-output.txt"), without);
+
+        int all = lessons.stream().mapToInt(lesson -> lesson.runs().size()).sum();
+        assertThat(without).as("run ./quorumbook site --record").hasSizeLessThan(all / 2);
+    }
+
+    /** What a reader of those pages sees, in both languages and without white space. */
+    private static String textOf(String... pages) {
+        return compact(Stream.of(pages)
+                .map(page -> site.getOrDefault(page, "") + site.getOrDefault("zh/" + page, ""))
+                .collect(Collectors.joining())
+                .replaceAll("<[^>]*>", "")
+                .replace("&lt;", "<")
+                .replace("&gt;", ">")
+                .replace("&quot;", "\"")
+                .replace("&#39;", "'")
+                .replace("&amp;", "&"));
+    }
+
+    private static List<String> code(String text) {
+        return text.lines()
+                .map(SiteTest::compact)
+                .filter(line -> !line.isEmpty() && !line.startsWith("//"))
+                .toList();
+    }
+
+    private static String compact(String text) {
+        return text.replaceAll("\\s+", "");
+    }
+}

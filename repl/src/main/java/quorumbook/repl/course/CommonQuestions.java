@@ -1,0 +1,30 @@
+package quorumbook.repl.course;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import quorumbook.lessons.LessonId;
+
+/** Reads the rows of {@code docs/questions.md}, which every edition has. */
+public final class CommonQuestions {
+    private static final Pattern LESSON = Pattern.compile("\\.\\./lessons/([a-z0-9/-]+)\\.md");
+
+    /** @param english one line of Markdown */
+    public record Entry(String english, List<LessonId> lessons) {}
+
+    private CommonQuestions() {}
+
+    public static List<Entry> in(Path home) throws IOException {
+        return Files.readAllLines(home.resolve("docs/questions.md")).stream()
+                .filter(line -> line.startsWith("|") && LESSON.matcher(line).find())
+                .map(row -> new Entry(
+                        row.substring(1, row.indexOf('|', 1)).strip(),
+                        LESSON.matcher(row)
+                                .results()
+                                .map(link -> LessonId.of(link.group(1)))
+                                .toList()))
+                .toList();
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.repl.site;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import quorumbook.labs.Check;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Question;
+import quorumbook.repl.site.data.ExampleOutputs;
+
+/**
+ * What the template needs for one lesson in one language. Fields that end in {@code html} are already escaped.
+ *
+ * @param run the address of the page with the recorded run
+ */
+public record LessonPage(
+        Location location,
+        LessonId id,
+        String title,
+        List<Part> parts,
+        List<String> headings,
+        Optional<String> run,
+        List<Quiz> questions) {
+
+    /** A piece of the lesson, in reading order. */
+    public sealed interface Part {}
+
+    public record Prose(String html) implements Part {}
+
+    /**
+     * @param output empty if none is stored, and blank if the example printed nothing
+     * @param followsPrediction whether the output may show what the reader has just been asked
+     */
+    public record Example(String html, Optional<String> output, boolean followsPrediction) implements Part {}
+
+    public record Prediction(String id, String html) implements Part {}
+
+    /** Of consecutive checks. */
+    public record Hints(List<CheckHints> checks) implements Part {}
+
+    public record CheckHints(String claim, List<String> html) {}
+
+    public record Quiz(String html, List<Option> options) {}
+
+    public record Option(String html, boolean isRight, String explanationHtml) {}
+
+    /** @param lesson translated, and with its values */
+    static LessonPage of(Location location, Lesson lesson, List<ExampleOutputs.Example> outputs, Optional<String> run) {
+        Markdown markdown = new Markdown(location, lesson.id().track());
+        List<Check> checks =
+                location.site().book().lab(lesson.id()).map(lab -> lab.checks()).orElse(List.of());
+        Iterator<ExampleOutputs.Example> stored = outputs.iterator();
+        List<Part> parts = new ArrayList<>();
+        for (Block block : lesson.blocks()) {
+            Part last = parts.isEmpty() ? new Prose("") : parts.get(parts.size() - 1);
+            if (block instanceof Block.Prose prose) {
+                parts.add(new Prose(markdown.html(prose.markdown())));
+            } else if (block instanceof Block.Predict predict) {
+                parts.add(new Prediction(predict.id(), markdown.html(predict.question())));
+            } else if (block instanceof Block.Run example) {
+                parts.add(new Example(
+                        Markdown.code(
+                                example.language().word(), example.source().strip()),
+                        stored.hasNext() ? Optional.of(stored.next().outputIn(location.language())) : Optional.empty(),
+                        last instanceof Prediction || (last instanceof Example before && before.followsPrediction())));
+            } else if (block instanceof Block.CheckHints hints) {
+                Hints group = last instanceof Hints open ? open : new Hints(new ArrayList<>());
+                group.checks().add(hints(hints, checks, markdown));
+                if (!(last instanceof Hints)) {
+                    parts.add(group);
+                }
+            }
+        }
+        List<String> headings = markdown.headings();
+        List<Quiz> questions =
+                lesson.questions().stream().map(each -> quiz(each, markdown)).toList();
+        return new LessonPage(location, lesson.id(), lesson.title(), parts, headings, run, questions);
+    }
+
+    private static CheckHints hints(Block.CheckHints hints, List<Check> checks, Markdown markdown) {
+        String claim = checks.stream()
+                .filter(check -> check.id().equals(hints.check()))
+                .map(check -> Texts.of(check.claim()))
+                .findFirst()
+                .orElse(hints.check());
+        return new CheckHints(claim, hints.rungs().stream().map(markdown::html).toList());
+    }
+
+    private static Quiz quiz(Question question, Markdown markdown) {
+        List<Option> options = new ArrayList<>(question.options().stream()
+                .map(each ->
+                        new Option(markdown.inline(each.text()), each.isRight(), markdown.inline(each.explanation())))
+                .toList());
+        // Authors tend to write the right option first. The order is the same in every build and language.
+        Collections.shuffle(options, new Random(question.id().hashCode()));
+        return new Quiz(markdown.html(question.text()), options);
+    }
+}

@@ -1,0 +1,51 @@
+package quorumbook.repl.site;
+
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.i18n.Translator;
+
+/**
+ * Where a page is. All addresses are relative and name a file, so the site works in any folder and from {@code file://}.
+ * English is at the root, and each other language in a folder of its tag.
+ *
+ * @param path below the language's folder
+ */
+public record Location(Site site, String language, String path) {
+    static String pathOf(LessonId lesson) {
+        return "lessons/" + lesson + ".html";
+    }
+
+    /** Below the site's root. */
+    String file() {
+        return folder(language) + path;
+    }
+
+    /** The address of another page in this language. */
+    public String to(String page) {
+        return "../".repeat(depth(path)) + page;
+    }
+
+    public String to(LessonId lesson) {
+        return to(pathOf(lesson));
+    }
+
+    /** The address of this page in another language. */
+    public String in(String other) {
+        return root() + folder(other) + path;
+    }
+
+    public String asset(String name) {
+        return root() + "assets/" + name;
+    }
+
+    private String root() {
+        return "../".repeat(depth(file()));
+    }
+
+    private static String folder(String language) {
+        return language.equals(Translator.ENGLISH.language()) ? "" : language + "/";
+    }
+
+    private static int depth(String path) {
+        return (int) path.chars().filter(letter -> letter == '/').count();
+    }
+}

@@ -1,0 +1,171 @@
+package quorumbook.repl.site;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Document;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Image;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.NodeRenderer;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.commonmark.renderer.html.HtmlWriter;
+import org.commonmark.renderer.text.TextContentRenderer;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.page.look.Ink;
+import quorumbook.repl.page.look.Lexer;
+import quorumbook.repl.page.timeline.Markup;
+
+/**
+ * Renders the Markdown of one lesson for one page. HTML in it stays text. A link is kept only if it leads to the web or to a
+ * lesson of the site, and an image becomes such a link, so the page fetches nothing.
+ */
+final class Markdown {
+    private static final List<Extension> TABLES = List.of(TablesExtension.create());
+    private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
+    private static final TextContentRenderer TEXT =
+            TextContentRenderer.builder().extensions(TABLES).build();
+    private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
+
+    private final Location location;
+    private final String track;
+    private final List<String> headings = new ArrayList<>();
+    private final HtmlRenderer renderer = HtmlRenderer.builder()
+            .extensions(TABLES)
+            .escapeHtml(true)
+            .sanitizeUrls(true)
+            .softbreak(" ")
+            .nodeRendererFactory(context -> new CodeRenderer(context.getWriter()))
+            .attributeProviderFactory(context -> (node, tag, attributes) -> {
+                if (beginsSection(node)) {
+                    headings.add(TEXT.render(node).strip());
+                    attributes.put("id", sectionId(headings.size()));
+                } else if (node instanceof Link) {
+                    attributes.put("rel", "noreferrer");
+                }
+            })
+            .build();
+
+    /** @param track that of the lesson, to which its links are relative */
+    Markdown(Location location, String track) {
+        this.location = location;
+        this.track = track;
+    }
+
+    /** The same in every language. Sections are counted from 1. */
+    static String sectionId(int number) {
+        return "section-" + number;
+    }
+
+    /** Of the second level, in all that has been rendered. */
+    List<String> headings() {
+        return List.copyOf(headings);
+    }
+
+    String html(String markdown) {
+        Node document = PARSER.parse(markdown);
+        document.accept(new AbstractVisitor() {
+            @Override
+            public void visit(Link link) {
+                visitChildren(link);
+                replace(link, link.getDestination());
+            }
+
+            @Override
+            public void visit(Image image) {
+                visitChildren(image);
+                replace(image, image.getDestination());
+            }
+        });
+        return renderer.render(document);
+    }
+
+    /** One paragraph, without an element around it. */
+    String inline(String markdown) {
+        return html(markdown).replace("<p>", "").replace("</p>", "").strip();
+    }
+
+    static String text(String markdown) {
+        return String.join(" ", textsAroundHeadings(markdown));
+    }
+
+    /** The plain text before the first section, and that of each section without its heading. */
+    static List<String> textsAroundHeadings(String markdown) {
+        List<StringBuilder> texts = new ArrayList<>(List.of(new StringBuilder()));
+        for (Node node = PARSER.parse(markdown).getFirstChild(); node != null; node = node.getNext()) {
+            if (beginsSection(node)) {
+                texts.add(new StringBuilder());
+            } else {
+                texts.get(texts.size() - 1).append(TEXT.render(node)).append(' ');
+            }
+        }
+        return texts.stream()
+                .map(text -> text.toString().replaceAll("\\s+", " ").strip())
+                .toList();
+    }
+
+    private static boolean beginsSection(Node node) {
+        return node instanceof Heading heading && heading.getLevel() == 2 && node.getParent() instanceof Document;
+    }
+
+    private void replace(Node old, String destination) {
+        Optional<Link> link = address(destination).map(address -> new Link(address, null));
+        link.ifPresent(old::insertBefore);
+        while (old.getFirstChild() != null) {
+            Node child = old.getFirstChild();
+            link.ifPresentOrElse(parent -> parent.appendChild(child), () -> old.insertBefore(child));
+        }
+        old.unlink();
+    }
+
+    private Optional<String> address(String destination) {
+        Matcher lesson = LESSON.matcher(destination);
+        if (lesson.matches()) {
+            return LessonId.parse((lesson.group(1) == null ? track : lesson.group(1)) + "/" + lesson.group(2))
+                    .filter(location.site()::has)
+                    .map(location::to);
+        }
+        return Optional.of(destination).filter(address -> address.matches("(https?://|mailto:).+"));
+    }
+
+    /** Escaped and coloured as at the prompt. */
+    static String code(String language, String source) {
+        if (!Set.of("java", "zk", "kafka", "command", "sh").contains(language)) {
+            return Markup.escaped(source);
+        }
+        return (language.equals("java") ? Lexer.JAVA : Lexer.COMMAND)
+                .runs(source).stream()
+                        .map(run -> run.ink() == Ink.PLAIN
+                                ? Markup.escaped(run.text())
+                                : "<span class=\"ink-%s\">%s</span>"
+                                        .formatted(
+                                                run.ink().name().toLowerCase(Locale.ROOT), Markup.escaped(run.text())))
+                        .collect(Collectors.joining());
+    }
+
+    private record CodeRenderer(HtmlWriter writer) implements NodeRenderer {
+        @Override
+        public Set<Class<? extends Node>> getNodeTypes() {
+            return Set.of(FencedCodeBlock.class);
+        }
+
+        @Override
+        public void render(Node node) {
+            FencedCodeBlock block = (FencedCodeBlock) node;
+            // A keyboard can scroll only what it can focus.
+            writer.raw("<pre tabindex=\"0\"><code>%s</code></pre>\n"
+                    .formatted(code(block.getInfo().strip(), block.getLiteral().stripTrailing())));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package quorumbook.repl.site;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.Syllabus;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.prove.MachineNames;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.site.data.ExampleOutputs;
+import quorumbook.repl.site.data.ExampleRecorder;
+import quorumbook.repl.site.data.LessonData;
+
+/**
+ * What all pages know of the course.
+ *
+ * @param repository the address from which a visitor can clone Quorumbook
+ * @param outputs by lesson, in the order of the syllabus: a value for each placeholder, and the outputs that are still valid
+ */
+public record Site(
+        Book book, Optional<String> repository, List<String> languages, Map<LessonId, ExampleOutputs> outputs) {
+    public static Site of(Book book, Places places, Optional<String> repository) {
+        MachineNames names = MachineNames.ofThisMachine(places);
+        Map<LessonId, ExampleOutputs> outputs = new LinkedHashMap<>();
+        for (LessonId id : book.syllabus().lessons()) {
+            Lesson lesson = book.lesson(id);
+            ExampleOutputs stored = new LessonData(lesson).outputs();
+            Map<String, String> values = new HashMap<>();
+            book.lab(id)
+                    .ifPresent(lab -> lab.given(ExampleRecorder.SEED)
+                            .values()
+                            .forEach((name, value) -> values.put(name, names.removeFrom(value))));
+            values.putAll(stored.values());
+            outputs.put(id, new ExampleOutputs(ExampleOutputs.VERSION, values, stored.validFor(lesson)));
+        }
+        return new Site(book, repository, book.languages().tags(), outputs);
+    }
+
+    /** In English, with their placeholders. */
+    List<Lesson> lessons() {
+        return outputs.keySet().stream().map(book::lesson).toList();
+    }
+
+    ExampleOutputs outputsOf(LessonId id) {
+        return Optional.ofNullable(outputs.get(id)).orElseThrow();
+    }
+
+    String fill(LessonId id, String markdown) {
+        return new Block.Prose(markdown, 0).filledWith(outputsOf(id).values()).markdown();
+    }
+
+    boolean has(LessonId id) {
+        return outputs.containsKey(id);
+    }
+
+    public Syllabus syllabus() {
+        return book.syllabus();
+    }
+
+    public Syllabus.Entry entry(LessonId id) {
+        return syllabus().tracks().stream()
+                .flatMap(track -> track.chapters().stream())
+                .flatMap(chapter -> chapter.entries().stream())
+                .filter(entry -> entry.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** In the current language. */
+    public String title(LessonId id) {
+        return Translator.current().lookUp(book.lesson(id).title());
+    }
+
+    public String name() {
+        return book.course().map(CourseFolder::name).orElse("Quorumbook");
+    }
+
+    public long exercises() {
+        return outputs.keySet().stream().filter(id -> book.lab(id).isPresent()).count();
+    }
+
+    /** The command that opens the workbook with this course, in the current language. */
+    public String startCommand() {
+        String course = name().matches("[\\w.-]+") ? name() : "\"" + name() + "\"";
+        return "./quorumbook"
+                + (book.course().isPresent() ? " --course " + course : "")
+                + (Translator.current().isEnglish()
+                        ? ""
+                        : " --lang " + Translator.current().language());
+    }
+
+    /** As its speakers write it. */
+    public static String languageName(String tag) {
+        Locale locale = Locale.forLanguageTag(tag);
+        return locale.getDisplayName(locale);
+    }
+}

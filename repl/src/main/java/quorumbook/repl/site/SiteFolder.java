@@ -1,0 +1,42 @@
+package quorumbook.repl.site;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The folder of a site. It lists the files that were written, so that a later run replaces and deletes only those. */
+public record SiteFolder(Path root) {
+    private static final String LIST = ".quorumbook-site";
+
+    /** @throws FileAlreadyExistsException before anything is written, if a file is in the way that is not of an earlier site */
+    public void write(Map<String, String> files) throws IOException {
+        Path list = root.resolve(LIST);
+        Set<String> ours = new TreeSet<>(Files.exists(list) ? Files.readAllLines(list) : List.of());
+        for (String path : files.keySet()) {
+            if (!ours.contains(path) && Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS)) {
+                throw new FileAlreadyExistsException(root.resolve(path).toString());
+            }
+        }
+        // Listed first, so that a run that is stopped can be repeated.
+        ours.addAll(files.keySet());
+        Files.createDirectories(root);
+        Files.write(list, ours);
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path target = root.resolve(file.getKey());
+            Files.createDirectories(target.toAbsolutePath().getParent());
+            Files.writeString(target, file.getValue());
+        }
+        for (String path : ours) {
+            if (!files.containsKey(path) && path.matches("([\\w-]+/)*[\\w-]+\\.(html|css|js)")) {
+                Files.deleteIfExists(root.resolve(path));
+            }
+        }
+        Files.write(list, new TreeSet<>(files.keySet()));
+    }
+}

@@ -1,0 +1,113 @@
+package quorumbook.repl.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.CommonQuestions;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.net.http.Templates;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.timeline.Markup;
+import quorumbook.repl.page.timeline.Timeline;
+import quorumbook.repl.site.data.ExampleOutputs;
+import quorumbook.repl.site.data.FailureExample;
+import quorumbook.repl.site.data.LessonData;
+import quorumbook.repl.workbook.web.RecordedRun;
+
+/** Renders every file of a site in memory. */
+public final class SiteRenderer {
+    private final Site site;
+    private final SortedMap<String, String> files = new TreeMap<>();
+
+    /** @param lesson the one that {@code failure} is of, or else the first */
+    public record FrontPage(Location location, LessonId lesson, Optional<FailureExample.Shown> failure) {}
+
+    public record RunPage(Location location, String title, RecordedRun run) {}
+
+    private SiteRenderer(Site site) {
+        this.site = site;
+    }
+
+    /** The text of each file, by its path below the site's root. */
+    public static SortedMap<String, String> render(Site site, Path home) throws IOException {
+        SiteRenderer renderer = new SiteRenderer(site);
+        renderer.addAssets(Timeline.class, "picture.css");
+        renderer.addAssets(FailurePage.class, "failure.css", "failure.js");
+        renderer.addAssets(RecordedRun.class, "web.css", "web.js");
+        renderer.addAssets(Site.class, "site.css", "run.css", "site.js", "search.js");
+        List<CommonQuestions.Entry> questions = CommonQuestions.in(home);
+        for (String language : site.languages()) {
+            try (Translator.Scope ignored =
+                    site.book().languages().load(language).selectForThread()) {
+                renderer.addPages(questions);
+            }
+        }
+        return renderer.files;
+    }
+
+    private void addAssets(Class<?> owner, String... names) throws IOException {
+        for (String name : names) {
+            try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name))) {
+                String text = new String(in.readAllBytes(), UTF_8);
+                // A page at file:// cannot load modules. A strict block gives a script the same scope.
+                files.put("assets/" + name, name.endsWith(".js") ? "'use strict';\n{\n" + text + "}\n" : text);
+            }
+        }
+    }
+
+    private void addPages(List<CommonQuestions.Entry> commonQuestions) {
+        SearchIndex index = new SearchIndex();
+        site.lessons().forEach(lesson -> addLesson(lesson, index));
+        ReferencePage questions = ReferencePage.questions(at("questions.html"), commonQuestions);
+        ReferencePage glossary = ReferencePage.glossary(at("glossary.html"));
+        index.add(questions);
+        index.add(glossary);
+        add(questions.location(), "questions", questions);
+        add(glossary.location(), "glossary", glossary);
+        add(at("search.html"), "search", at("search.html"));
+        add(at("index.html"), "front", frontPage(at("index.html")));
+        files.put(at("search-index.js").file(), index.script());
+    }
+
+    private void addLesson(Lesson english, SearchIndex index) {
+        ExampleOutputs outputs = site.outputsOf(english.id());
+        Lesson lesson = Translator.current().lesson(english).filledWith(outputs.values());
+        Location location = at(Location.pathOf(lesson.id()));
+        Location ofRun = at("runs/" + lesson.id() + ".html");
+        Optional<RecordedRun> run = new LessonData(english)
+                .demo()
+                .map(RecordedRun::of)
+                .filter(recorded -> !recorded.stages().isEmpty());
+        run.ifPresent(recorded -> add(ofRun, "run", new RunPage(ofRun, lesson.title(), recorded)));
+        LessonPage page =
+                LessonPage.of(location, lesson, outputs.examples(), run.map(any -> location.to(ofRun.path())));
+        add(location, "lesson", page);
+        index.add(lesson, page);
+    }
+
+    private FrontPage frontPage(Location location) {
+        return site.lessons().stream()
+                .map(lesson -> new FrontPage(
+                        location, lesson.id(), new FailureExample(site.book(), new LessonData(lesson)).shown()))
+                .filter(page -> page.failure().isPresent())
+                .findFirst()
+                .orElse(new FrontPage(location, site.syllabus().first(), Optional.empty()));
+    }
+
+    private Location at(String path) {
+        return new Location(site, Translator.current().language(), path);
+    }
+
+    private void add(Location location, String template, Object model) {
+        files.put(location.file(), Templates.render("site/" + template + ".jte", model, Markup::escaped));
+    }
+}

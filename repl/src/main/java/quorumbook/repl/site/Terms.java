@@ -1,0 +1,89 @@
+package quorumbook.repl.site;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.i18n.Paragraphs;
+import quorumbook.repl.i18n.Translator;
+
+/** Collects the terms that lessons introduce in bold, each with the first paragraph or table row that does so. */
+final class Terms {
+    private static final Pattern BOLD = Pattern.compile("\\*\\*([^*]+)\\*\\*");
+
+    /** Up to three words without punctuation, except short sentences and the words that lessons only stress. */
+    private static final Pattern TERM = Pattern.compile(
+            "(?!(?:before|once|three|wait|read again|[A-Z]\\w+ \\w+ \\w+)$)[\\w`-]{2,}(?: [\\w-]+){0,2}");
+
+    /**
+     * @param name in the reader's language
+     * @param markdown with the lesson's placeholders
+     */
+    record Term(String english, String name, String markdown, LessonId lesson) {}
+
+    private final Translator language;
+    private final List<Term> terms = new ArrayList<>();
+    private final Set<String> seen = new HashSet<>();
+
+    private Terms(Translator language) {
+        this.language = language;
+    }
+
+    /** @param lessons in English */
+    static List<Term> of(List<Lesson> lessons, Translator language) {
+        Terms found = new Terms(language);
+        for (Lesson lesson : lessons) {
+            for (Block block : lesson.blocks()) {
+                if (block instanceof Block.Prose prose) {
+                    Paragraphs.ofMarkdown(prose.markdown(), paragraph -> found.add(paragraph, lesson.id()));
+                }
+            }
+        }
+        return found.terms;
+    }
+
+    private String add(String paragraph, LessonId lesson) {
+        String translated = language.lookUp(paragraph);
+        List<String> english = bold(paragraph);
+        List<String> names = bold(translated);
+        for (int index = 0; index < english.size(); index++) {
+            String term = english.get(index);
+            // ZooKeeper and Kafka mean different things by "leader".
+            String key = lesson.track() + " " + term.toLowerCase(Locale.ROOT).replaceFirst("s$", "");
+            if (TERM.matcher(term).matches() && seen.add(key)) {
+                String name = nameOf(term, translated, names.size() == english.size() ? names.get(index) : term);
+                terms.add(new Term(term.replace("`", ""), name.replace("`", ""), asSentence(translated), lesson));
+            }
+        }
+        return paragraph;
+    }
+
+    /** A translation may change the order of two terms, but it gives the English one in brackets. */
+    private static String nameOf(String term, String translated, String atSamePosition) {
+        return Pattern.compile(BOLD + " ?[（(]" + Pattern.quote(term) + "[）)，,]", Pattern.CASE_INSENSITIVE)
+                .matcher(translated)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse(bold(translated).contains(term) ? term : atSamePosition);
+    }
+
+    private static String asSentence(String paragraph) {
+        return paragraph.startsWith("|")
+                ? paragraph.replaceAll("^\\| *| *\\|$", "").replace(" | ", " — ")
+                : paragraph.replaceFirst(":$", ".").replaceFirst("：$", "。");
+    }
+
+    private static List<String> bold(String paragraph) {
+        return BOLD.matcher(paragraph)
+                .results()
+                .map((MatchResult each) -> each.group(1))
+                .toList();
+    }
+}

@@ -1,0 +1,160 @@
+package quorumbook.repl.site.data;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.History;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.attempt.SessionListener;
+import quorumbook.repl.attempt.command.InputDispatcher;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.prove.MachineNames;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.runtime.Station;
+
+/** Types the examples of one lesson after another on real servers, which it reuses where it can. It runs no check. */
+public final class ExampleRecorder implements AutoCloseable {
+    /** Fixed, so that a new recording changes only the output that has changed. */
+    public static final long SEED = 4711;
+
+    private static final Duration INPUT_TIMEOUT = Duration.ofSeconds(90);
+
+    /** A watch fires after the input that caused it has returned. */
+    private static final Duration QUIET = Duration.ofMillis(200);
+
+    /** A lesson may rely on what the servers do while its text is read, such as deleting an empty container. */
+    private static final Duration READING = Duration.ofSeconds(1);
+
+    private static final int MAX_QUIET_WAITS = 10;
+
+    private final Program program;
+    private final Station station;
+    private final Book book;
+    private final List<Translator> languages;
+    private final MachineNames names;
+    private volatile boolean stopped;
+
+    public ExampleRecorder(Program program, Book book) {
+        this.program = program;
+        this.station = program.station();
+        this.book = book;
+        this.languages =
+                book.languages().tags().stream().map(book.languages()::load).toList();
+        this.names = MachineNames.ofThisMachine(program.places());
+    }
+
+    /**
+     * Replaces the lesson's stored data.
+     *
+     * @return the examples that reported an error, which the lesson may intend
+     * @throws ClusterException if the servers failed or an input did not end; the stored output then stays
+     */
+    public List<String> record(Lesson lesson) throws IOException, InterruptedException {
+        LessonData data = new LessonData(lesson);
+        new FailureExample(book, data).copyFromRecording();
+        OutputScreen screen = new OutputScreen();
+        SessionHost host = new SessionHost(
+                station::clusters, Interpreters.of(program, station, screen), screen, book.answerWords());
+        AttemptSession session = new AttemptSession(host, book.servers(lesson.id()), SEED, SessionListener.NONE);
+        try (host) {
+            try {
+                session.awaitReady();
+                return record(data, session, screen);
+            } finally {
+                session.attemptNow().ifPresent(attempt -> attempt.clear());
+            }
+        }
+    }
+
+    private List<String> record(LessonData data, AttemptSession session, OutputScreen screen)
+            throws IOException, InterruptedException {
+        InputDispatcher dispatcher = InputDispatcher.forSubmission(session);
+        List<ExampleOutputs.Example> examples = new ArrayList<>();
+        List<String> failed = new ArrayList<>();
+        screen.take(List.of());
+        for (Block.Run run : data.lesson().runs()) {
+            String input = run.filledWith(session.given().values()).source().strip();
+            if (type(input, dispatcher, session) == Turn.FAILED) {
+                failed.add(input);
+            }
+            List<Block> blocks = data.lesson().blocks();
+            if (blocks.stream().skip(blocks.indexOf(run) + 1L).findFirst().orElse(run) instanceof Block.Prose) {
+                Eventually.pause(READING, "as a learner does who reads on");
+            }
+            awaitQuiet(screen);
+            examples.add(new ExampleOutputs.Example(run.source().strip(), screen.take(languages)));
+        }
+        Optional<String> script = data.demoScript();
+        Optional<History> demo = script.isPresent()
+                ? Optional.of(demo(session.given().fill(script.get()), dispatcher, session, screen))
+                : Optional.empty();
+        if (stopped) {
+            throw new InterruptedException();
+        }
+        if (demo.isPresent()) {
+            data.storeDemo(demo.get(), names);
+        }
+        data.store(new ExampleOutputs(ExampleOutputs.VERSION, session.given().values(), examples), names);
+        return failed;
+    }
+
+    private static History demo(String script, InputDispatcher dispatcher, AttemptSession session, OutputScreen screen)
+            throws InterruptedException {
+        RunSampler sampler = RunSampler.start(session);
+        for (String input : dispatcher.inputs(script)) {
+            screen.take(List.of());
+            if (type(input, dispatcher, session) == Turn.FAILED) {
+                throw new ClusterException("The demo's input '%s' failed: %s"
+                        .formatted(input, screen.take(List.of()).values()));
+            }
+            sampler.sample();
+        }
+        return sampler.history();
+    }
+
+    private static Turn type(String input, InputDispatcher dispatcher, AttemptSession session) {
+        CompletableFuture<Void> timeout = CompletableFuture.runAsync(
+                dispatcher::interrupt, CompletableFuture.delayedExecutor(INPUT_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        Instant deadline = Instant.now().plus(INPUT_TIMEOUT);
+        Turn turn = dispatcher.submitAll(input);
+        timeout.cancel(false);
+        if (Instant.now().isAfter(deadline)) {
+            throw new ClusterException("'%s' did not end within %d s.".formatted(input, INPUT_TIMEOUT.toSeconds()));
+        }
+        session.infrastructureFailure().ifPresent(why -> {
+            throw new ClusterException(why);
+        });
+        return turn;
+    }
+
+    private static void awaitQuiet(OutputScreen screen) throws InterruptedException {
+        int before = -1;
+        for (int waits = 0; waits < MAX_QUIET_WAITS && screen.size() != before; waits++) {
+            before = screen.size();
+            Eventually.pause(QUIET, "for output that follows an input");
+        }
+    }
+
+    /** Nothing more is stored. Call it when the program begins to end its servers, which makes examples fail. */
+    public void stop() {
+        stopped = true;
+    }
+
+    @Override
+    public void close() {
+        station.close();
+    }
+}

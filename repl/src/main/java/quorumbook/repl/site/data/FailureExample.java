@@ -1,0 +1,89 @@
+package quorumbook.repl.site.data;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.HistoryFile;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CourseException;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.failure.SourceFile;
+import quorumbook.repl.workbook.quiz.RecordedAnswers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The failing case on the front page. Most of a wrong answer is right, and the student's edition has no answers. So the author
+ * chooses the lines that may be shown, and the history is copied without the text of any other line.
+ */
+public record FailureExample(Book book, LessonData data) {
+    private static final String RECORDING = "// recording:";
+
+    /** @param introduction plain text, which may be empty */
+    public record Shown(String introduction, FailurePage page) {}
+
+    /** In the current language. Empty if the lesson has none, or if today's checks do not fail on it. */
+    public Optional<Shown> shown() {
+        return book.failureExcerpt(data.lesson().id()).flatMap(excerpt -> {
+            List<String> lines = Translator.current()
+                    .comments(excerpt.substring(excerpt.indexOf('\n') + 1))
+                    .lines()
+                    .toList();
+            String introduction = lines.stream()
+                    .takeWhile(line -> line.startsWith("//"))
+                    .map(line -> line.substring(2).strip())
+                    .collect(Collectors.joining(" "));
+            String code =
+                    lines.stream().dropWhile(line -> line.startsWith("//")).collect(Collectors.joining("\n"));
+            return data.failure()
+                    .flatMap(history -> book.lab(data.lesson().id()).map(lab -> Report.of(lab, history)))
+                    .flatMap(report -> FailurePage.of(report, List.of(new SourceFile("", code.strip()))))
+                    .map(page -> new Shown(introduction, page));
+        });
+    }
+
+    /** Does nothing if the lesson has no such example. */
+    void copyFromRecording() throws IOException {
+        Optional<String> source = book.failureExcerpt(data.lesson().id());
+        if (source.isEmpty()) {
+            return;
+        }
+        History history = source.get()
+                .lines()
+                .findFirst()
+                .filter(line -> line.startsWith(RECORDING))
+                .flatMap(line -> RecordedAnswers.of(book, data.lesson().id())
+                        .named(line.substring(RECORDING.length()).strip()))
+                .filter(answer -> !answer.isRight())
+                .flatMap(RecordedAnswers::history)
+                .orElseThrow(() -> new CourseException(
+                        "%s.failure.jsh:1: the file must begin with '%s NAME', where NAME is a wrong answer that has a recording."
+                                .formatted(data.lesson().id(), RECORDING)));
+        List<String> shown = source.get().lines().map(String::strip).toList();
+        // Where the threads waited would name code that is not shown.
+        List<Event> events = history.events().stream()
+                .filter(event -> !(event instanceof Event.ThreadSeen))
+                .toList();
+        data.storeFailure(HistoryFile.text(data.lesson().id().toString(), new History(history.given(), events))
+                .lines()
+                .map(line -> withoutOtherLines(line, shown) + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    /** Works on the JSON, because several kinds of event hold a source line. */
+    private static String withoutOtherLines(String event, List<String> shown) {
+        JsonNode tree = JsonMapper.shared().readTree(event);
+        for (JsonNode place : tree.findParents("text")) {
+            if (place.has("line") && !shown.contains(place.path("text").asString())) {
+                ((ObjectNode) place).put("text", "");
+            }
+        }
+        return tree.toString();
+    }
+}

@@ -1,0 +1,94 @@
+package quorumbook.repl.site.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+
+/** Keeps what an example prints, and lays it out as a terminal of 80 columns does, in each language. Thread-safe. */
+final class OutputScreen implements Screen {
+    private static final int MAX_LINES = 60;
+
+    private final PageWriter writer = new PageWriter(Look.plain());
+    private final List<Supplier<String>> pieces = new ArrayList<>();
+    private boolean isInLine;
+
+    @Override
+    public synchronized void show(Page page) {
+        String lineEnd = isInLine ? "\n" : "";
+        pieces.add(() -> lineEnd + writer.text(page, Look.UNKNOWN_COLUMNS));
+        isInLine = false;
+    }
+
+    @Override
+    public synchronized void stream(Stream stream, String text) {
+        pieces.add(() -> text);
+        isInLine = text.isEmpty() ? isInLine : !text.endsWith("\n");
+    }
+
+    @Override
+    public void happened(Page page) {
+        show(page);
+    }
+
+    @Override
+    public void busy(String phase) {}
+
+    @Override
+    public void idle() {}
+
+    @Override
+    public Optional<String> ask(String prompt) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> edit(String name, String text) {
+        return Optional.empty();
+    }
+
+    /** Grows with each piece of output. */
+    synchronized int size() {
+        return pieces.size();
+    }
+
+    /** Removes the output so far, and returns its lines in English and in each of the languages in which they differ. */
+    synchronized Map<String, List<String>> take(List<Translator> languages) {
+        List<String> english = lines(Translator.ENGLISH);
+        Map<String, List<String>> output = new TreeMap<>(Map.of(Translator.ENGLISH.language(), english));
+        for (Translator language : languages) {
+            List<String> lines = lines(language);
+            if (!lines.equals(english)) {
+                output.put(language.language(), lines);
+            }
+        }
+        pieces.clear();
+        isInLine = false;
+        return output;
+    }
+
+    private List<String> lines(Translator language) {
+        try (Translator.Scope ignored = language.selectForThread()) {
+            StringBuilder text = new StringBuilder();
+            pieces.forEach(piece -> text.append(piece.get()));
+            List<String> lines = new ArrayList<>(text.toString()
+                    .stripTrailing()
+                    .lines()
+                    .map(String::stripTrailing)
+                    .dropWhile(String::isEmpty)
+                    .toList());
+            if (lines.size() > MAX_LINES) {
+                lines.subList(MAX_LINES / 2, lines.size() - MAX_LINES / 2).clear();
+                lines.add(MAX_LINES / 2, "…");
+            }
+            return lines;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.lessons.LessonId
+@import quorumbook.lessons.Syllabus
+@import quorumbook.repl.site.LessonPage
+@import quorumbook.repl.site.Location
+@import quorumbook.repl.site.Site
+@param LessonPage page
+!{Location at = page.location(); Site site = at.site(); Syllabus.Entry entry = site.entry(page.id());}
+@template.site.layout(at = at, title = page.title(), content = @`
+<div class="book">
+<main id="content" class="prose" data-lesson="${site.name() + "/" + page.id()}">
+<h1>${page.title()}</h1>
+<div class="about">
+    <p>${Texts.of("In the workbook:")} <code>/goto ${site.syllabus().shortName(page.id())}</code></p>
+    @if(entry.difficulty().isPresent())<p>${Texts.of(entry.difficulty().get().word())}</p>@endif
+    @if(entry.minutes().isPresent())<p>${Texts.of("{0} min", entry.minutes().getAsInt())}</p>@endif
+    @if(page.run().isPresent())<p class="jump"><a href="#run">${Texts.of("A recorded run")}&nbsp;↓</a></p>@endif
+</div>
+@for(LessonPage.Part part : page.parts())@template.site.part(part)@endfor
+@if(page.run().isPresent())
+    <section id="run" class="run">
+        <h2>${Texts.of("A recorded run")}</h2>
+        <p>${Texts.of("This run on real servers takes other steps than the exercise. Step through it with the buttons or the arrow keys.")}
+            <a href="${page.run().get()}">${Texts.of("Open it in the whole window")}</a></p>
+        <iframe src="${page.run().get()}" title="${Texts.of("A recorded run")}" loading="lazy"></iframe>
+    </section>
+@endif
+@if(!page.questions().isEmpty())
+    <h2 id="quiz">${Texts.of("Test yourself")}</h2>
+    @for(LessonPage.Quiz question : page.questions())
+        <section class="quiz">
+            $unsafe{question.html()}
+            @for(LessonPage.Option option : question.options())
+                <details class="${option.isRight() ? "right" : "wrong"}">
+                    <summary><span>$unsafe{option.html()}</span></summary>
+                    <p><strong>${option.isRight() ? Texts.of("✓ That is right.") : Texts.of("✗ That is not it.")}</strong> $unsafe{option.explanationHtml()}</p>
+                </details>
+            @endfor
+        </section>
+    @endfor
+@endif
+<nav class="turn" aria-label="${Texts.of("Previous and next lesson")}">
+    @for(LessonId previous : site.syllabus().previous(page.id()).stream().toList())<a rel="prev" href="${at.to(previous)}">← ${site.title(previous)}</a>@endfor
+    @for(LessonId next : site.syllabus().next(page.id()).stream().toList())<a rel="next" href="${at.to(next)}">${site.title(next)} →</a>@endfor
+</nav>
+</main>
+<nav class="side" aria-label="${Texts.of("All lessons")}">
+    @for(Syllabus.Track track : site.syllabus().tracks())
+        <details open="${track.name().equals(page.id().track())}">
+            <summary>${Texts.of(track.title())}</summary>
+            @for(Syllabus.Chapter chapter : track.chapters())
+                @if(chapter.title().isPresent())<p>${Texts.of(chapter.title().get())}</p>@endif
+                <ol>@for(LessonId id : chapter.lessons())<li><a href="${at.to(id)}" aria-current="${id.equals(page.id()) ? "page" : null}">${site.title(id)}</a></li>@endfor</ol>
+            @endfor
+        </details>
+    @endfor
+</nav>
+</div>
+`)

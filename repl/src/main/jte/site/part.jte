@@ -1,0 +1,39 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.site.LessonPage
+@param LessonPage.Part part
+@if(part instanceof LessonPage.Prose prose)
+$unsafe{prose.html()}
+@elseif(part instanceof LessonPage.Example example)
+<div class="example">
+    <pre class="input" tabindex="0"><code>$unsafe{example.html()}</code></pre>
+    @if(example.output().isPresent() && example.followsPrediction())
+        <details class="result">
+            <summary>${Texts.of("Predict first, then show the output")}</summary>
+            <pre class="output" tabindex="0"><samp>${example.output().get().isEmpty() ? Texts.of("(nothing was printed)") : example.output().get()}</samp></pre>
+        </details>
+    @elseif(!example.output().orElse("").isEmpty())
+        <pre class="output" tabindex="0"><samp>${example.output().get()}</samp></pre>
+    @endif
+</div>
+@elseif(part instanceof LessonPage.Prediction prediction)
+<form class="prediction" data-question="${prediction.id()}">
+    <div id="predict-${prediction.id()}">$unsafe{prediction.html()}</div>
+    <div class="answer">
+        <input name="answer" required autocomplete="off" aria-label="${Texts.of("Your prediction")}" aria-describedby="predict-${prediction.id()}">
+        <button class="button" data-text-lock="${Texts.of("Lock in")}" data-text-change="${Texts.of("Change my answer")}">${Texts.of("Lock in")}</button>
+    </div>
+    <p class="locked" role="status" hidden>${Texts.of("The cluster decides whether you are right. In the workbook, type:")} <code></code></p>
+</form>
+@elseif(part instanceof LessonPage.Hints hints)
+<details class="hints">
+    <summary>${Texts.of("What is checked, and hints")}</summary>
+    @for(LessonPage.CheckHints check : hints.checks())
+        <div>
+            <p class="claim">${check.claim()}</p>
+            @for(int number = 1; number <= check.html().size(); number++)
+                <details><summary>${Texts.of("Hint {0}", number)}</summary>$unsafe{check.html().get(number - 1)}</details>
+            @endfor
+        </div>
+    @endfor
+</details>
+@endif

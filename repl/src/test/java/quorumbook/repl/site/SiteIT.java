@@ -1,0 +1,213 @@
+package quorumbook.repl.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.await.Eventually;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.timeline.Browser;
+
+/** The built-in course's site in Chromium, from {@code file://}. */
+class SiteIT {
+    private static final int DESKTOP = 1366;
+    private static final int PHONE = 375;
+    private static final String ELECTION = "zookeeper/later-election.html";
+    private static final Map<String, Integer> KEY_CODES = Map.of("Enter", 13, "ArrowLeft", 37, "ArrowRight", 39);
+
+    @TempDir
+    static Path folder;
+
+    private static Browser browser;
+    private static Map<String, String> files;
+    private static URI root;
+
+    @BeforeAll
+    static void writeSiteAndStartBrowser() throws Exception {
+        browser = Browser.need("site", folder);
+        Places places = Places.ofThisUser();
+        files = SiteRenderer.render(Site.of(Book.in(places.home()), places, Optional.empty()), places.home());
+        new SiteFolder(folder.resolve("a site")).write(files);
+        root = folder.resolve("a site").toUri();
+    }
+
+    @AfterAll
+    static void endBrowser() throws InterruptedException {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @AfterEach
+    void noScriptFailedAndNoRequestLeftTheFolder() {
+        assertThat(browser.heard("Runtime.exceptionThrown")).isEmpty();
+        assertThat(browser.heard("Log.entryAdded")).isEmpty();
+        assertThat(browser.heard("Network.requestWillBeSent"))
+                .extracting(sent -> sent.get("request").get("url").asString())
+                .allMatch(url -> url.startsWith(root.toString()) || url.startsWith("data:"));
+    }
+
+    @Test
+    void everyPageFitsAPhoneAndEveryLinkHasItsTarget() throws InterruptedException {
+        Set<String> links = new HashSet<>();
+        Set<String> targets = new HashSet<>();
+        for (String page :
+                files.keySet().stream().filter(name -> name.endsWith(".html")).toList()) {
+            open(page, PHONE);
+            assertThat(browser.value("document.documentElement.scrollWidth").asInt())
+                    .as(page)
+                    .isLessThanOrEqualTo(PHONE);
+            links.addAll(each("a, iframe, form[action]", "each.href ?? each.src ?? each.action"));
+            targets.add(root + page);
+            each("[id]", "each.id").forEach(id -> targets.add(root + page + "#" + id));
+            if (page.endsWith("search.html")) {
+                browser.value("searchIndex.map(each => new URL(each.address, location).href)")
+                        .forEach(address -> links.add(address.asString()));
+            }
+        }
+        links.removeIf(link -> link.startsWith("https://") || link.startsWith("http://"));
+        assertThat(links).hasSizeGreaterThan(files.size());
+        links.removeAll(targets);
+        assertThat(links).isEmpty();
+    }
+
+    @Test
+    void theFrontPageStepsThroughTheWrongLock() throws Exception {
+        open("index.html", DESKTOP);
+        List<String> before = texts(".failure output");
+
+        press("ArrowLeft");
+
+        assertThat(texts(".failure output")).isNotEqualTo(before).allMatch(text -> text.startsWith("Step "));
+        assertThat(texts(".failure .source .sends")).singleElement().asString().contains("zk.create(");
+    }
+
+    @Test
+    void aRecordedElectionIsSteppedThroughByKeyboard() throws Exception {
+        open("runs/" + ELECTION, PHONE);
+        assertThat(texts(".servers .title span")).containsExactly("No leader · 0 of 5 running");
+
+        stepUntil("document.querySelector('#zk5.leading')");
+        stepUntil("document.querySelector('#zk5.off') && document.querySelectorAll('.ballot').length === 3");
+        stepUntil("document.querySelector('#zk3.leading')");
+    }
+
+    @Test
+    void theRecordedRunsOfKafkaShowTheIsrAndTheHighWatermark() throws Exception {
+        open("runs/kafka/min-in-sync.html", DESKTOP);
+        stepUntil("document.querySelector('#events .current')?.textContent.includes('the ISR shrank')");
+
+        open("runs/kafka/high-watermark.html", DESKTOP);
+        stepUntil("document.querySelector('.tag.degraded')");
+        List<String> behind = texts(".replica small");
+        stepUntil("document.body.dataset.mode === 'live'");
+        assertThat(texts(".replica small")).hasSize(3).isNotEqualTo(behind);
+    }
+
+    @Test
+    void searchFindsEnglishAndChineseWords() throws InterruptedException {
+        open("search.html?q=herd+effect", DESKTOP);
+        assertThat(each("#results a", "each.href")).contains(root + "lessons/zookeeper/lock.html");
+
+        // "High watermark", which a lesson has in the middle of sentences without spaces.
+        open("zh/search.html?q=%E9%AB%98%E6%B0%B4%E4%BD%8D", DESKTOP);
+        assertThat(each("#results a", "each.href")).contains(root + "zh/lessons/kafka/high-watermark.html");
+
+        // "Why does a session expire", which occurs nowhere as a whole.
+        open("zh/search.html?q=%E4%BC%9A%E8%AF%9D%E4%B8%BA%E4%BB%80%E4%B9%88%E8%BF%87%E6%9C%9F", DESKTOP);
+        assertThat(each("#results a", "each.href")).anyMatch(link -> link.contains("zookeeper/sessions.html"));
+
+        open("search.html?q=%3Cqqq+zzz%3D%28%3E", DESKTOP);
+        assertThat(texts("#count")).singleElement().asString().startsWith("Nothing was found");
+    }
+
+    @Test
+    void aPredictionIsKeptAndAnOptionExplainsItself() throws InterruptedException {
+        open("lessons/kafka/min-in-sync.html", DESKTOP);
+        browser.value("document.querySelector('.prediction input').focus()");
+        browser.ask("Input.insertText", Map.of("text", "rejected"));
+        press("Enter");
+        open("index.html", DESKTOP);
+        open("lessons/kafka/min-in-sync.html", DESKTOP);
+        assertThat(visible(".locked code")).containsExactly("/predict slow-follower rejected");
+        assertThat(visible(".quiz details p, .hints p")).isEmpty();
+
+        browser.value("document.querySelector('.quiz .wrong summary').focus()");
+        press("Enter");
+
+        assertThat(visible(".quiz details p")).singleElement().asString().startsWith("✗");
+    }
+
+    @Test
+    void darkModeAndPrintHaveTheirOwnStyle() throws InterruptedException {
+        open("lessons/" + ELECTION, DESKTOP);
+        List<String> light = each("body", "getComputedStyle(each).backgroundColor");
+
+        browser.prefer("dark");
+        assertThat(each("body", "getComputedStyle(each).backgroundColor")).isNotEqualTo(light);
+
+        browser.ask("Emulation.setEmulatedMedia", Map.of("media", "print"));
+        assertThat(visible("nav, iframe, .hints")).isEmpty();
+        assertThat(visible(".example .output")).isNotEmpty();
+    }
+
+    private static void open(String page, int width) throws InterruptedException {
+        browser.prefer("light");
+        browser.open(
+                URI.create(root + page),
+                Map.of("width", width, "height", 812, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    private static void stepUntil(String condition) throws InterruptedException {
+        String frame = "document.getElementById('stage').dataset.shown + document.body.dataset.mode";
+        while (!browser.value("Boolean(" + condition + ")").asBoolean()) {
+            assertThat(browser.value("document.body.dataset.mode").asString())
+                    .as("the run ended before " + condition)
+                    .isEqualTo("frozen");
+            String before = browser.value(frame).asString();
+            press("ArrowRight");
+            assertThat(Eventually.holds(
+                            Duration.ofSeconds(30),
+                            () -> !browser.value(frame).asString().equals(before)))
+                    .isTrue();
+        }
+    }
+
+    private static void press(String key) {
+        int code = KEY_CODES.getOrDefault(key, 0);
+        String text = key.equals("Enter") ? "\r" : "";
+        browser.ask(
+                "Input.dispatchKeyEvent",
+                Map.of("type", "keyDown", "key", key, "windowsVirtualKeyCode", code, "text", text));
+        browser.ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key, "windowsVirtualKeyCode", code));
+    }
+
+    private static List<String> texts(String selector) {
+        return each(selector, "each.textContent.trim()");
+    }
+
+    private static List<String> visible(String selector) {
+        return each(selector, "each.checkVisibility() ? each.textContent.trim() || each.tagName : ''").stream()
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
+    private static List<String> each(String selector, String expression) {
+        return browser.value("[...document.querySelectorAll('%s')].map(each => %s)".formatted(selector, expression))
+                .valueStream()
+                .map(value -> value.asString())
+                .toList();
+    }
+}
