@@ -106,7 +106,7 @@ final class CommitFindings {
     private List<ClientCall.Item> namedRecords() {
         return calls("poll")
                 .flatMap(poll -> poll.call().records().stream())
-                .filter(item -> values.isSurplus(item.value()))
+                .filter(item -> values.differsIn(item.value()))
                 .distinct()
                 .toList();
     }

@@ -12,6 +12,8 @@ import quorumbook.labs.output.SourceLine;
  * happened between them. Every view of a failing case reads it from here.
  */
 public record Counterexample(List<Step> steps) {
+    private static final int REQUESTS_OF_A_LOOP = 100;
+
     public Counterexample {
         steps = List.copyOf(steps);
     }
@@ -100,6 +102,25 @@ public record Counterexample(List<Step> steps) {
 
     public Optional<Step> cause() {
         return steps.stream().filter(step -> step.role() == Role.CAUSE).findFirst();
+    }
+
+    /**
+     * Whether the line at which that worker's threads are can explain a timeout. It cannot if a step is the cause, if the worker has
+     * reported a state since the last change and so waits with good reason, or if it sends requests in a loop.
+     */
+    public boolean mayBeStuck(String worker) {
+        boolean hasReported = false;
+        int requests = 0;
+        for (Step step : steps) {
+            boolean isOwn = step.worker().equals(worker);
+            if (step.kind() == Kind.SCENARIO || step.kind() == Kind.DISTURBANCE) {
+                hasReported = false;
+            } else if (isOwn) {
+                hasReported = step.event() instanceof Event.Reported report && !report.value().isEmpty() && !report.what().equals("processed");
+                requests += step.kind() == Kind.REQUEST ? 1 : 0;
+            }
+        }
+        return cause().isEmpty() && !hasReported && requests < REQUESTS_OF_A_LOOP;
     }
 
     /** At most so many steps, but never without the cause and the last step. */

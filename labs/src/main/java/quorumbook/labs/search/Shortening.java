@@ -97,10 +97,11 @@ final class Shortening {
         SortedSet<Integer> kept = new TreeSet<>(indices(step -> step.role() == Role.CAUSE));
         kept.add(steps.size() - 1);
         List<Integer> disturbances = indices(step -> step.kind() == Kind.DISTURBANCE);
-        List<Integer> anchors =
-                Stream.concat(disturbances.stream().limit(2), kept.stream()).toList();
-        List<Integer> allRelated = indices(step -> step.role() == Role.RELATED);
-        List<Integer> related = allRelated.subList(Math.max(0, allRelated.size() - MAX_RELATED), allRelated.size());
+        List<Integer> scenario = indices(step -> step.kind() == Kind.SCENARIO);
+        // Without a disturbance, what the program has mishandled is most likely the last thing that the lab did.
+        List<Integer> triggers = disturbances.isEmpty() ? last(scenario, 2) : disturbances;
+        List<Integer> anchors = Stream.concat(triggers.stream().limit(2), kept.stream()).toList();
+        List<Integer> related = last(indices(step -> step.role() == Role.RELATED), MAX_RELATED);
         int setUp = disturbances.isEmpty() ? 0 : disturbances.get(0) - MAX_LEAD_IN;
         List<Integer> candidates = IntStream.range(0, steps.size())
                 .boxed()
@@ -114,6 +115,10 @@ final class Shortening {
             }
         }
         return withGaps(kept);
+    }
+
+    private static List<Integer> last(List<Integer> indices, int count) {
+        return indices.subList(Math.max(0, indices.size() - count), indices.size());
     }
 
     private int distance(List<Integer> anchors, int index) {

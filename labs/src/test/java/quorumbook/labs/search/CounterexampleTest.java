@@ -116,6 +116,31 @@ class CounterexampleTest {
     }
 
     @Test
+    void soIsTheCommitPastARecordThatOnlyTheExpectationNames() {
+        poll("a", 3, "r3");
+        commit("a", "p0=4");
+
+        assertThat(failWith("the handler gets r3", "it was not called").cause().map(Step::text))
+                .contains("commit p0=4");
+    }
+
+    @Test
+    void aWorkerThatHasReportedOrSendsRequestsInALoopIsNotStuck() {
+        request("silent", "exists", "/a", "", "NoNode");
+        request("observer", "getChildren", "/g", "", "[]");
+        events.add(new Event.Reported(next(), "observer", "members", "{}"));
+        for (int attempt = 0; attempt < 100; attempt++) {
+            request("looping", "setData", "/a", "", "BadVersion");
+        }
+
+        Counterexample example = failWith("x", "y");
+
+        assertThat(List.of("silent", "observer", "looping"))
+                .filteredOn(example::mayBeStuck)
+                .containsExactly("silent");
+    }
+
+    @Test
     void aCommitPastARecordThatWasProcessedTwiceIsNotMarked() {
         process("a", 0, "r0");
         process("b", 0, "r0");

@@ -97,8 +97,7 @@ record Episode(
                     .toList();
         }
         return history.all(Event.ThreadSeen.class).stream()
-                .filter(seen -> isTimeout(last)
-                        && steps.stream().allMatch(step -> step.note().isEmpty()))
+                .filter(seen -> isTimeout(last) && new Counterexample(steps).mayBeStuck(seen.worker()))
                 .filter(seen ->
                         !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
                 .flatMap(seen -> seen.thread().frames().stream().limit(1))

@@ -11,6 +11,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.output.ThreadState;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.text.Texts;
 
 /** The facts about the workers' clients and threads that belong to one failure. */
@@ -66,10 +67,11 @@ final class ClientDetails {
     }
 
     /** Workers that are at the same place share a text. */
-    List<String> threads(int width) {
+    List<String> threads(Optional<Counterexample> example, int width) {
         Map<ThreadState, List<String>> workers = new LinkedHashMap<>();
         all(Event.ThreadSeen.class).stream()
                 .filter(each -> !each.thread().frames().isEmpty())
+                .filter(each -> example.map(steps -> steps.mayBeStuck(each.worker())).orElse(true))
                 .filter(each ->
                         !(failure instanceof Event.Called call) || call.worker().equals(each.worker()))
                 .forEach(each -> workers.computeIfAbsent(each.thread(), any -> new ArrayList<>())

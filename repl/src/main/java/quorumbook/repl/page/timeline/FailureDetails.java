@@ -110,12 +110,10 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return printed.subList(Math.max(0, printed.size() - size.lines), printed.size());
     }
 
-    /** An example has the calls among its steps. If one of those is the cause, the threads wait for a good reason. */
+    /** An example has the calls among its steps. It also tells whose threads matter. */
     private static void addClients(List<Row> rows, ClientDetails clients, Optional<Counterexample> example, Size size) {
         clients.secondsWaited().ifPresent(seconds -> {
-            List<String> threads = example.flatMap(Counterexample::cause).isPresent()
-                    ? List.of()
-                    : first(clients.threads(size.width), size.frames);
+            List<String> threads = first(clients.threads(example, size.width), size.frames);
             rows.add(new Row(
                     Message.of("waited"),
                     Message.of(threads.isEmpty() ? "{0} s" : "{0} s; then your threads were here:", seconds)));
