@@ -105,6 +105,15 @@ final class ConsumeScenarios {
         expectEachProcessedOnce();
     }
 
+    /** A partition that a member keeps in the first rebalance moves in the second, without a new record between them. */
+    void joinTwiceWhileIdle() throws Exception {
+        forbidsRepeats = true;
+        readAlone();
+        join(nextMember());
+        join(nextMember());
+        expectEachProcessedOnce();
+    }
+
     void joinWhileBusy() throws Exception {
         forbidsRepeats = true;
         readAlone();

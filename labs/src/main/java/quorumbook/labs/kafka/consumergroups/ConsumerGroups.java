@@ -60,7 +60,8 @@ public final class ConsumerGroups extends Exercise {
                         NO_REPEAT
                                 .holdsWhen(
                                         "a third consumer joins",
-                                        run -> new ConsumeScenarios(run, "classic").joinTwice())
+                                        run -> new ConsumeScenarios(run, "classic").joinTwice(),
+ run -> new ConsumeScenarios(run, "consumer").joinTwiceWhileIdle())
                                 .startedEarly(),
                         TRACKED.holdsWhen(
                                         "partitions get a new owner", withEachProtocol(ConsumeScenarios::joinAndCrash))

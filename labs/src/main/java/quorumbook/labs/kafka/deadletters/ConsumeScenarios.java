@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -82,8 +83,17 @@ final class ConsumeScenarios {
                 PARTITIONS,
                 VALUES.subList(0, 6),
                 value -> value.equals(VALUES.get(0)) ? HexFormat.of().formatHex(large) : key(value));
-        Worker consumer = group.member("consumer 1")
-                .start(Call.of(
+        Worker consumer = group.member("consumer 1");
+        // A quick refusal would hide a program that looks for errors before its writes have ended.
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        run.disturbAlways(
+                consumer,
+                Disturbance.change(
+                                "a write is slow",
+                                () -> run.pauseForProgram(SLOW_REQUEST, "the program goes on before the refusal"))
+                        .beforeRequest()
+                        .where(request -> request.is(RequestKind.PRODUCE) && isFirst.getAndSet(false)));
+        consumer.start(Call.of(
                         "consume",
                         topic,
                         deadLetters,
