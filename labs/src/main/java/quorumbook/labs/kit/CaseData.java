@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.KeeperException;
@@ -28,6 +29,9 @@ final class CaseData {
 
     /** A part of the writes would show a wrong state, so none is kept of a case with more. */
     private static final int MAX_WRITES = 2_000;
+
+    /** Files are read whole, and a reused server's log can be larger than this JVM's heap. */
+    private static final long MAX_FILE_BYTES = 16 << 20;
 
     /** A reused cluster's log may have the same paths from an earlier attempt, which took longer than this. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
@@ -103,10 +107,26 @@ final class CaseData {
     /** From the server that is furthest ahead. */
     private List<List<Write>> transactions() {
         return servers(NodeId.Kind.ZK).stream()
+                .filter(server -> logBytes(server) <= MAX_FILE_BYTES)
                 .map(server -> Stored.on(bench.cluster(), server))
                 .map(stored -> stored.transactionsBelow(roots, began.minus(CLOCK_TOLERANCE), workers))
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
+    }
+
+    private long logBytes(NodeId server) {
+        return bench.cluster().dataFiles(server, "version-2").entrySet().stream()
+                .filter(file -> file.getKey().startsWith("log."))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
+    /** A segment that is left out would show a wrong state, so a large one ends the reading. */
+    private Optional<byte[]> segment(NodeId broker, String file) {
+        if (bench.cluster().dataFileSize(broker, file).orElse(0) > MAX_FILE_BYTES) {
+            throw new IllegalStateException("The topics have too many records.");
+        }
+        return bench.cluster().dataFile(broker, file);
     }
 
     private List<Write> records() {
@@ -114,7 +134,7 @@ final class CaseData {
         return TopicWrites.read(
                 topics,
                 file -> brokers.stream()
-                        .map(broker -> bench.cluster().dataFile(broker, file))
+                        .map(broker -> segment(broker, file))
                         .flatMap(Optional::stream)
                         .max(Comparator.comparingInt(bytes -> bytes.length)));
     }

@@ -72,6 +72,22 @@ class SearchIT {
     }
 
     @Test
+    void aLargeTransactionLogIsNotReadAndCostsNoVerdict() throws Exception {
+        try (Servers own = Servers.of(Ensemble.standalone());
+                Attempt attempt = Attempt.begin(new Counter(SearchIT::rivalWrites), own.cluster(), 1)) {
+            for (int megabytes = 0; megabytes < 20; megabytes++) {
+                attempt.bench().zooKeeper().setData("/", new byte[1_000_000], -1);
+            }
+            attempt.bench().lend(new InThisJvm((zk, path, log) -> overwrite(zk, path), attempt.bench().clock()));
+
+            Report report = attempt.check();
+
+            assertThat(report.outcome()).isEqualTo(Outcome.FAIL);
+            assertThat(report.history().last(Event.WritesSeen.class).orElseThrow().writes()).isEmpty();
+        }
+    }
+
+    @Test
     void theHistoryHasTheWritesOfTheFailedCaseAndOnlyItsZnodesStay() throws Exception {
         Counter lab = new Counter(SearchIT::rivalWrites);
         try (Attempt attempt = Attempt.begin(lab, servers.cluster(), SEEDS.incrementAndGet())) {
