@@ -116,7 +116,9 @@ public record Counterexample(List<Step> steps) {
             if (step.kind() == Kind.SCENARIO || step.kind() == Kind.DISTURBANCE) {
                 hasReported = false;
             } else if (isOwn) {
-                hasReported = step.event() instanceof Event.Reported report && !report.value().isEmpty() && !report.what().equals("processed");
+                hasReported = step.event() instanceof Event.Reported report
+                        && !report.value().isEmpty()
+                        && !report.what().equals("processed");
                 requests += step.kind() == Kind.REQUEST ? 1 : 0;
             }
         }

@@ -100,7 +100,8 @@ final class Shortening {
         List<Integer> scenario = indices(step -> step.kind() == Kind.SCENARIO);
         // Without a disturbance, what the program has mishandled is most likely the last thing that the lab did.
         List<Integer> triggers = disturbances.isEmpty() ? last(scenario, 2) : disturbances;
-        List<Integer> anchors = Stream.concat(triggers.stream().limit(2), kept.stream()).toList();
+        List<Integer> anchors =
+                Stream.concat(triggers.stream().limit(2), kept.stream()).toList();
         List<Integer> related = last(indices(step -> step.role() == Role.RELATED), MAX_RELATED);
         int setUp = disturbances.isEmpty() ? 0 : disturbances.get(0) - MAX_LEAD_IN;
         List<Integer> candidates = IntStream.range(0, steps.size())

@@ -78,12 +78,19 @@ class SearchIT {
             for (int megabytes = 0; megabytes < 20; megabytes++) {
                 attempt.bench().zooKeeper().setData("/", new byte[1_000_000], -1);
             }
-            attempt.bench().lend(new InThisJvm((zk, path, log) -> overwrite(zk, path), attempt.bench().clock()));
+            attempt.bench()
+                    .lend(new InThisJvm(
+                            (zk, path, log) -> overwrite(zk, path),
+                            attempt.bench().clock()));
 
             Report report = attempt.check();
 
             assertThat(report.outcome()).isEqualTo(Outcome.FAIL);
-            assertThat(report.history().last(Event.WritesSeen.class).orElseThrow().writes()).isEmpty();
+            assertThat(report.history()
+                            .last(Event.WritesSeen.class)
+                            .orElseThrow()
+                            .writes())
+                    .isEmpty();
         }
     }
 

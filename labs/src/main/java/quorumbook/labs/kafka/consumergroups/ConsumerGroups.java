@@ -61,7 +61,7 @@ public final class ConsumerGroups extends Exercise {
                                 .holdsWhen(
                                         "a third consumer joins",
                                         run -> new ConsumeScenarios(run, "classic").joinTwice(),
- run -> new ConsumeScenarios(run, "consumer").joinTwiceWhileIdle())
+                                        run -> new ConsumeScenarios(run, "consumer").joinTwiceWhileIdle())
                                 .startedEarly(),
                         TRACKED.holdsWhen(
                                         "partitions get a new owner", withEachProtocol(ConsumeScenarios::joinAndCrash))

@@ -94,11 +94,11 @@ final class ConsumeScenarios {
                         .beforeRequest()
                         .where(request -> request.is(RequestKind.PRODUCE) && isFirst.getAndSet(false)));
         consumer.start(Call.of(
-                        "consume",
-                        topic,
-                        deadLetters,
-                        group.id(),
-                        RecordHandler.failing(List.of(VALUES.get(0), VALUES.get(2)), Map.of())));
+                "consume",
+                topic,
+                deadLetters,
+                group.id(),
+                RecordHandler.failing(List.of(VALUES.get(0), VALUES.get(2)), Map.of())));
         run.await(
                 Worker.CALL_TIMEOUT,
                 () -> group.lastReport(consumer, RecordHandler.PERMANENT_ERROR),

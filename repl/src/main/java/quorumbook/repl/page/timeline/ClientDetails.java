@@ -71,7 +71,8 @@ final class ClientDetails {
         Map<ThreadState, List<String>> workers = new LinkedHashMap<>();
         all(Event.ThreadSeen.class).stream()
                 .filter(each -> !each.thread().frames().isEmpty())
-                .filter(each -> example.map(steps -> steps.mayBeStuck(each.worker())).orElse(true))
+                .filter(each ->
+                        example.map(steps -> steps.mayBeStuck(each.worker())).orElse(true))
                 .filter(each ->
                         !(failure instanceof Event.Called call) || call.worker().equals(each.worker()))
                 .forEach(each -> workers.computeIfAbsent(each.thread(), any -> new ArrayList<>())
