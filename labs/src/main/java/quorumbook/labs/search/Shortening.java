@@ -55,7 +55,7 @@ final class Shortening {
     private static List<Step> merged(List<Step> run) {
         Step first = run.get(0);
         int more = run.size() - 1;
-        if (first.kind() != Kind.REQUEST) {
+        if (!isComparedByText(first)) {
             return List.of(more == 0 ? first : first.saying(Texts.of("{0} and {1} more", first.text(), more)));
         }
         return more < MIN_REPEATS
@@ -72,12 +72,18 @@ final class Shortening {
                 && series(first).equals(series(next));
     }
 
+    private static boolean isComparedByText(Step step) {
+        return step.kind() == Kind.REQUEST
+                || (step.event() instanceof Event.ClientCalled event
+                        && !event.call().is("send"));
+    }
+
     /** What a program does for each record, or again and again. Other steps matter one by one. */
     private static Optional<String> series(Step step) {
-        if (step.kind() == Kind.REQUEST) {
+        if (isComparedByText(step)) {
             return Optional.of(step.text() + " " + step.reply());
         }
-        if (step.event() instanceof Event.ClientCalled event && event.call().is("send")) {
+        if (step.event() instanceof Event.ClientCalled event) {
             return Optional.of(
                     step.at().equals(event.at()) ? "send" : event.call().errorType());
         }
