@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class ProveCommandIT {
 
     @Test
     void recordsReplaysAndNoticesWhatIsStaleOrNotAsDeclared() throws Exception {
-        Files.createSymbolicLink(home.resolve("lessons"), Answers.HOME.resolve("lessons"));
+        copyLessonsWithoutQuestions();
         Files.createSymbolicLink(home.resolve("labs"), Answers.HOME.resolve("labs"));
         String right = Files.readString(Answers.FOLDER.resolve("zookeeper/tree/answer.jsh"));
         Path folder = home.resolve("answers/zookeeper/tree");
@@ -37,6 +38,20 @@ class ProveCommandIT {
         assertThat(prove(1, "--replay")).contains("./quorumbook prove zookeeper/tree --record --stale");
         assertThat(prove(1, "--record", "--stale")).contains("The verdict is pass, not fail.", "1 answer: 0 as");
         assertThat(prove(3, "--answer", "idel")).contains("There is no answer 'idel'");
+    }
+
+    /** The blocks at the end of a lesson name answers that this project does not have. */
+    private void copyLessonsWithoutQuestions() throws IOException {
+        Path lessons = Answers.HOME.resolve("lessons");
+        AtomicFiles.write(home.resolve("lessons/syllabus.yaml"), Files.readString(lessons.resolve("syllabus.yaml")));
+        for (String track : List.of("welcome", "zookeeper", "kafka")) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(lessons.resolve(track), "*.md")) {
+                for (Path file : files) {
+                    String text = Files.readString(file).split("(?m)^```(quiz|compare) ", 2)[0];
+                    AtomicFiles.write(home.resolve(Answers.HOME.relativize(file)), text);
+                }
+            }
+        }
     }
 
     private String prove(int expectedExitCode, String... options) throws IOException, InterruptedException {

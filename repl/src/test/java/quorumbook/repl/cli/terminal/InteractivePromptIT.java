@@ -260,7 +260,8 @@ class InteractivePromptIT {
                 && line == screen.lastIndexOf(" ...> being typed")
                 && screen.get(line - 1).equals("tree> if {")
                 && screen.get(rows - 1).startsWith(STATE)
-                && screen.subList(line + 1, rows - 1).stream().allMatch(String::isEmpty);
+                && screen.get(line + 1).equals("This input is not complete yet. Ctrl-C discards it.")
+                && screen.subList(line + 2, rows - 1).stream().allMatch(String::isEmpty);
     }
 
     @Test
