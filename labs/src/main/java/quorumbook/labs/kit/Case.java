@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
@@ -293,6 +294,12 @@ public final class Case extends Trial {
 
     CaseData data() {
         return data;
+    }
+
+    /** Declared here because the released API lists it as a member of this class. */
+    @Override
+    public String freshZnode(String givenName, String data) throws KeeperException, InterruptedException {
+        return super.freshZnode(givenName, data);
     }
 
     @Override
