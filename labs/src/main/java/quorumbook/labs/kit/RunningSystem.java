@@ -140,7 +140,8 @@ public final class RunningSystem implements AutoCloseable {
                         Message.of("{0} is not running. /system start {0} starts it.", name)));
     }
 
-    private static void require(boolean condition, String template, Object argument) {
+    /** Unless the condition holds, refuses the command with that message. */
+    public static void require(boolean condition, String template, Object argument) {
         if (!condition) {
             throw new IllegalArgumentException(Message.of(template, argument));
         }

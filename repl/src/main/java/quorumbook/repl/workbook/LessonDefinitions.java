@@ -62,16 +62,16 @@ public final class LessonDefinitions {
                 : stageBefore.apply(lesson).flatMap(this::origin);
     }
 
-    /** Leaves the lesson without definitions. Returns the file that keeps the old ones, if it had any of its own. */
-    Optional<Path> setAside(LessonId lesson) throws IOException {
-        Optional<Path> backup = Optional.empty();
-        Optional<Path> own = file(lesson).filter(Files::exists);
-        if (own.isPresent()) {
-            backup = Stream.iterate(1, number -> number + 1)
-                    .map(number -> own.get().resolveSibling(lesson.name() + "." + number + ".jsh"))
-                    .filter(each -> !Files.exists(each))
-                    .findFirst();
-            Files.move(own.get(), backup.orElseThrow());
+    /** Saves the code to a new file, unless it is blank, and leaves the lesson without definitions. Returns that file. */
+    Optional<Path> setAside(LessonId lesson, String code) throws IOException {
+        Optional<Path> backup = file(lesson)
+                .filter(any -> !code.isBlank())
+                .flatMap(own -> Stream.iterate(1, number -> number + 1)
+                        .map(number -> own.resolveSibling(lesson.name() + "." + number + ".jsh"))
+                        .filter(each -> !Files.exists(each))
+                        .findFirst());
+        if (backup.isPresent()) {
+            AtomicFiles.writeDurably(backup.get(), code);
         }
         byLesson.put(lesson, List.of());
         return backup;

@@ -202,9 +202,9 @@ public final class LessonNavigator {
             return Page.empty();
         }
         Page page = note(origin.map(
-                        stage -> Message.of("This stage begins with your code of {0}. /edit shows it.", stage.name()))
+                        stage -> Message.of("This stage begins with your code from {0}. /edit shows it.", stage.name()))
                 .orElseGet(() -> Message.of(
-                        "This stage continues {0}, of which you have no code here. /open FILE loads it.",
+                        "This stage needs your code from {0}, and none is saved. Load it with /open FILE.",
                         stageBefore.name())));
         return book.answer(stageBefore).isEmpty()
                 ? page

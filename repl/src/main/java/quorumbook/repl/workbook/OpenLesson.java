@@ -148,8 +148,8 @@ public final class OpenLesson {
     }
 
     /** See {@link LessonDefinitions#setAside}. */
-    public Optional<Path> setCodeAside() throws IOException {
-        return data.definitions().setAside(id());
+    public Optional<Path> setCodeAside(String code) throws IOException {
+        return data.definitions().setAside(id(), code);
     }
 
     /** Files that are handed in for that lesson say so from now on. */

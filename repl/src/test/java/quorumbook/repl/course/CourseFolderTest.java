@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.AnswerFolder;
 
 class CourseFolderTest {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
@@ -93,6 +95,19 @@ class CourseFolderTest {
 
         assertThat(open().lab(id).orElseThrow().getClass().getSimpleName()).isEqualTo("Opening");
         assertThat(open().starter(id)).isEmpty();
+    }
+
+    @Test
+    void aModelAnswerDoesNotIncludeItself() throws IOException {
+        String text = Answer.MODEL_ANSWER + "\nzk set $shop open\n";
+        Files.writeString(course().resolve("answers/shop/opening/answer.jsh"), text);
+        Book book = open();
+
+        assertThat(new AnswerFolder(course().resolve("answers"), book)
+                        .answers(book.lab(LessonId.of("shop/opening")).orElseThrow()))
+                .filteredOn(Answer::isRight)
+                .extracting(Answer::text)
+                .containsExactly(text);
     }
 
     @Test

@@ -114,10 +114,10 @@ final class StoreProject {
 
     /** The lessons promise this, and a record that the program cannot parse would stay in its log. */
     private static String word(List<String> words, int index) {
-        if (!words.get(index).matches("[A-Za-z0-9]+")) {
-            throw new IllegalArgumentException(
-                    Message.of("A key or a value has only letters and digits, unlike {0}.", words.get(index)));
-        }
+        RunningSystem.require(
+                words.get(index).matches("[A-Za-z0-9]+"),
+                "{0} is not a valid key or value. Use only letters and digits.",
+                words.get(index));
         return words.get(index);
     }
 }

@@ -1,5 +1,7 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import static quorumbook.labs.kit.RunningSystem.require;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -100,12 +102,6 @@ final class ManualJobs implements AutoCloseable {
             return Message.of(
                     "Waiting: {0}. Running: {1}. Done: {2}.",
                     waiting.size(), running.toString(), jobs.children(Jobs.DONE).size());
-        }
-    }
-
-    private static void require(boolean condition, String template, String argument) {
-        if (!condition) {
-            throw new IllegalArgumentException(Message.of(template, argument));
         }
     }
 

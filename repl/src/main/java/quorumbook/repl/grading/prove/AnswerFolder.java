@@ -117,7 +117,8 @@ public record AnswerFolder(Path root, Book book) {
 
     private static Optional<LabId> included(Lab lab, Path file, String line) {
         return switch (line) {
-            case Answer.MODEL_ANSWER -> Optional.of(lab.id());
+            // In answer.jsh itself, this line is an ordinary comment.
+            case Answer.MODEL_ANSWER -> name(file).equals("answer") ? Optional.empty() : Optional.of(lab.id());
             case Answer.PREVIOUS_STAGE ->
                 Optional.of(Project.stageBefore(lab)
                         .orElseThrow(() -> new ProofException("%s: %s has no previous stage. Remove the line '%s'."

@@ -60,7 +60,7 @@ final class AnswerCommand implements CommandHandler<Workbook> {
             case MINE -> {
                 String own = workbook.lesson().codeOf(before);
                 yield own.isBlank()
-                        ? Reply.refused(Message.of("You have no code of {0} here.", before.name()))
+                        ? Reply.refused(Message.of("You have no saved code from {0}.", before.name()))
                         : continueWith(workbook, own);
             }
             default -> Reply.refused("Type /answer previous or /answer mine. /help answer explains them.");
@@ -70,10 +70,10 @@ final class AnswerCommand implements CommandHandler<Workbook> {
     private Reply continueWith(Workbook workbook, String code) throws IOException, InterruptedException {
         workbook.session().awaitReady();
         workbook.lesson()
-                .setCodeAside()
+                .setCodeAside(editor.currentCode(workbook))
                 .ifPresent(file -> workbook.screen()
                         .show(Page.of(
-                                Span.plain(Message.of("Your earlier code of this stage is saved as {0}.", file)))));
+                                Span.plain(Message.of("Your earlier code from this stage is saved as {0}.", file)))));
         return editor.runAsDraft(workbook, code);
     }
 

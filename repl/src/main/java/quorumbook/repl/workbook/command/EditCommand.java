@@ -69,7 +69,7 @@ final class EditCommand implements CommandHandler<Workbook> {
     }
 
     /** The text of this lesson's last edit, with its comments and layout, and what was defined since. */
-    private String draft(Workbook workbook) throws InterruptedException {
+    String currentCode(Workbook workbook) throws InterruptedException {
         List<String> definitions = workbook.definitions();
         Draft draft = workbook.playground()
                 .map(each -> playgroundDrafts.getOrDefault(each, Draft.EMPTY))
@@ -77,7 +77,11 @@ final class EditCommand implements CommandHandler<Workbook> {
         List<String> newer = definitions.stream()
                 .filter(each -> !draft.definitions().contains(each))
                 .toList();
-        String text = draft.text() + InputReader.write(newer);
+        return draft.text() + InputReader.write(newer);
+    }
+
+    private String draft(Workbook workbook) throws InterruptedException {
+        String text = currentCode(workbook);
         return text.isBlank() ? starter(workbook) : text;
     }
 

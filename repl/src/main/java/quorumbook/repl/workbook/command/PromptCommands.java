@@ -50,12 +50,6 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.PLAY, new PlayCommand());
         handlers.put(Command.TIMELINE, new TimelineCommand());
         handlers.put(Command.PROGRESS, new ProgressCommand());
-        handlers.put(Command.VARS, new VarsCommand());
-        handlers.put(Command.LIST, new ListCommand());
-        handlers.put(Command.DROP, new OnSession(new DropCommand()));
-        handlers.put(Command.JOBS, new OnSession(new JobsCommand()));
-        handlers.put(Command.OPEN, new OpenCommand());
-        handlers.put(Command.WATCH, new WatchCommand());
         handlers.put(Command.SAVE, new SaveCommand());
         handlers.put(Command.SUBMIT, new SubmitCommand());
         handlers.put(Command.JOIN, new JoinCommand());
@@ -75,6 +69,12 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         EditCommand edit = new EditCommand();
         handlers.put(Command.EDIT, edit);
         handlers.put(Command.ANSWER, new AnswerCommand(edit));
+        handlers.put(Command.VARS, new VarsCommand());
+        handlers.put(Command.LIST, new ListCommand());
+        handlers.put(Command.DROP, new OnSession(new DropCommand()));
+        handlers.put(Command.JOBS, new OnSession(new JobsCommand()));
+        handlers.put(Command.OPEN, new OpenCommand());
+        handlers.put(Command.WATCH, new WatchCommand());
         handlers.put(Command.SYSTEM, new OnSession(new SystemCommand()));
     }
 

@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.RunningSystem;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
@@ -23,6 +25,7 @@ import quorumbook.repl.workbook.Workbook;
 class ProjectIT extends AtThePrompt {
     private static final LessonId FIRST = LessonId.of("shop/sign-write");
     private static final LessonId SECOND = LessonId.of("shop/sign-retry");
+    private static final String BROKEN = "int unfinished() { return \"text\"; }\n";
     private static final String OWN = """
             void show(String shop, String mine) throws Exception {
                 zk.setData(shop, mine.getBytes(), -1);
@@ -50,9 +53,15 @@ class ProjectIT extends AtThePrompt {
 
     private void restart() {
         workbook.close();
+        Screen editing = (Screen) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Screen.class},
+                (proxy, method, arguments) -> method.getName().equals("edit")
+                        ? Optional.of(arguments[1] + BROKEN)
+                        : method.invoke(screen, arguments));
         Book book = Book.of(program.places(), Optional.of(folder.resolve("course")));
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
-        workbook = new Workbook(program, book, screen, journal, () -> 1, program::clusters);
+        workbook = new Workbook(program, book, editing, journal, () -> 1, program::clusters);
         dialogue = new PromptConversation(workbook);
     }
 
@@ -61,16 +70,16 @@ class ProjectIT extends AtThePrompt {
         dialogue.submitAll(OWN);
         restart();
 
-        assertThat(workbook.navigator().open(SECOND).plainText()).contains("begins with your code of sign-write");
+        assertThat(workbook.navigator().open(SECOND).plainText()).contains("begins with your code from sign-write");
         dialogue.submit("/check");
         assertThat(screen.text()).contains("ConnectionLoss");
         assertThat(workbook.lesson().submission()).contains(OWN);
 
-        dialogue.submitAll("int attempts() { return 3; }\n/answer previous");
+        dialogue.submitAll("int attempts() { return 3; }\n/edit\n/answer previous");
         assertThat(workbook.definitions()).containsExactly(OWN.replace("mine", "model"));
         assertThat(folder.resolve("data/definitions/shop/sign-retry.1.jsh"))
                 .content()
-                .contains(OWN, "attempts()");
+                .contains(OWN, "attempts()", BROKEN);
         assertThat(workbook.standing().hasOpenedAnswer(FIRST.toString())).isTrue();
 
         dialogue.submit("/answer mine");
