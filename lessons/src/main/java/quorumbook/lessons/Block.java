@@ -14,6 +14,11 @@ public sealed interface Block {
     /** What the author wrote in it, without the fence. */
     List<String> texts();
 
+    /** Whether the block is only read, and asks the learner for nothing. */
+    default boolean isExplanation() {
+        return this instanceof Prose || this instanceof Figure;
+    }
+
     /** Text to read: Markdown with headings, tables, lists, links and code that is only shown. */
     record Prose(String markdown, int line) implements Block {
         @Override
@@ -24,6 +29,19 @@ public sealed interface Block {
         @Override
         public List<String> texts() {
             return List.of(markdown);
+        }
+    }
+
+    /** A drawing that the reader steps through. Like prose, it asks for nothing. */
+    record Figure(quorumbook.lessons.figure.Figure figure, int line) implements Block {
+        @Override
+        public Figure filledWith(Map<String, String> values) {
+            return new Figure(figure.withTexts(text -> Placeholders.fill(text, values)), line);
+        }
+
+        @Override
+        public List<String> texts() {
+            return figure.texts();
         }
     }
 

@@ -3,6 +3,7 @@ package quorumbook.lessons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.lessons.figure.FigureParser;
 
 /** What the words behind the backticks of a fence mean to the workbook. */
 final class FenceWords {
@@ -23,6 +24,14 @@ final class FenceWords {
         return fence.info().matches("compare(\\s.*)?");
     }
 
+    static boolean isFigure(Manuscript.Fence fence) {
+        return fence.info().matches("figure(\\s.*)?");
+    }
+
+    static FigureParser.Result figure(Manuscript.Fence fence) {
+        return FigureParser.parse(name(fence), fence.text());
+    }
+
     /** What follows the first word, such as a question's id. */
     static String name(Manuscript.Fence fence) {
         return fence.info().replaceFirst("\\S+\\s*", "");
@@ -40,6 +49,7 @@ final class FenceWords {
         }
         return switch (words[0]) {
             case "check" -> Optional.of(new Block.CheckHints(words[1], paragraphs(fence.text()), fence.line()));
+            case "figure" -> figure(fence).figure().map(figure -> new Block.Figure(figure, fence.line()));
             case "predict" ->
                 Optional.of(new Block.Predict(words[1], fence.text().strip(), fence.line()));
             default -> words[1].equals("run") ? run(words[0], fence) : Optional.empty();
@@ -52,6 +62,7 @@ final class FenceWords {
                 || SHOWN.contains(fence.info())
                 || isQuestion(fence)
                 || isAnswerNote(fence)
+                || isFigure(fence)
                 || block(fence).isPresent();
     }
 
@@ -81,6 +92,7 @@ final class FenceWords {
         }
         forms.add("predict <id>");
         forms.add("check <id>");
+        forms.add("figure <kind>");
         forms.add("quiz <id>");
         forms.add("compare <answer>");
         forms.addAll(SHOWN);

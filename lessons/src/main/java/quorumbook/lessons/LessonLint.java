@@ -70,6 +70,10 @@ final class LessonLint {
             checkQuestion(fence);
         } else if (FenceWords.isAnswerNote(fence)) {
             checkAnswerNote(fence);
+        } else if (FenceWords.isFigure(fence)) {
+            FenceWords.figure(fence)
+                    .mistakes()
+                    .forEach(mistake -> error(fence.line() + mistake.line(), mistake.what(), mistake.instead()));
         }
     }
 

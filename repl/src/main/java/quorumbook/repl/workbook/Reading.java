@@ -154,6 +154,13 @@ public final class Reading {
         if (block instanceof Block.Prose prose) {
             return prose.markdown() + "\n\n";
         }
+        if (block instanceof Block.Figure drawn) {
+            return "**" + drawn.figure().title() + "**\n\n"
+                    + drawn.figure().frames().stream()
+                            .map(frame -> "1. " + frame.caption() + "\n")
+                            .collect(Collectors.joining())
+                    + "\n";
+        }
         if (block instanceof Block.Run run) {
             return "```" + run.language().word() + "\n" + run.source().strip() + "\n```\n\n";
         }

@@ -21,7 +21,7 @@ public record Step(List<Block> blocks) {
         List<Block> current = new ArrayList<>();
         boolean asked = false;
         for (Block block : lesson.blocks()) {
-            boolean prose = block instanceof Block.Prose;
+            boolean prose = block.isExplanation();
             if (prose && asked) {
                 steps.add(new Step(current));
                 current.clear();

@@ -91,7 +91,11 @@ public final class ExampleRecorder implements AutoCloseable {
                 failed.add(input);
             }
             List<Block> blocks = data.lesson().blocks();
-            if (blocks.stream().skip(blocks.indexOf(run) + 1L).findFirst().orElse(run) instanceof Block.Prose) {
+            if (blocks.stream()
+                    .skip(blocks.indexOf(run) + 1L)
+                    .findFirst()
+                    .orElse(run)
+                    .isExplanation()) {
                 Eventually.pause(READING, "as a learner does who reads on");
             }
             awaitQuiet(screen);

@@ -1,0 +1,175 @@
+package quorumbook.lessons.figure;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A figure with the whole state of each step. Its parts refer to rows by index, so replacing its texts cannot change its
+ * structure.
+ *
+ * @param start the state before the first step, without a caption
+ * @param frames one for each step
+ */
+public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
+    /** A word of a language, and not zk1, 0x8, ISR, NodeDeleted, /a/b, acks=all or get(). */
+    private static final Pattern WORD =
+            Pattern.compile("(?<![\\w./${=-])\\p{L}[\\p{Ll}\\p{Lo}]++(?:-\\p{Ll}++)*+(?![\\w/=-]|\\(|\\.\\w)");
+
+    public enum Kind {
+        LANES,
+        LOGS,
+        TREE,
+        SERVERS,
+        TIMELINE,
+        ASSIGNMENT;
+
+        /** As in the first line of the fence. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * The state after one step.
+     *
+     * @param caption inline Markdown
+     * @param rows every row of the figure, in the same order in every frame
+     * @param events what this step adds to the lanes
+     */
+    public record Frame(String caption, List<Row> rows, List<Mark> marks, List<Group> groups, List<Event> events) {}
+
+    /**
+     * A lane, a log, a znode, a server, a line of bars or an owner.
+     *
+     * @param name of a znode, its path
+     * @param items cells, bars or assigned items; a server's note or a znode's value is one item
+     */
+    public record Row(String name, String status, Role role, List<Item> items, Change change) {
+        /** Whether the row is drawn in this frame. A row is drawn once more in the step that removes it. */
+        public boolean isShown() {
+            return change != Change.ABSENT;
+        }
+    }
+
+    public enum Role {
+        ORDINARY,
+        LEADER,
+        OUT_OF_SERVICE,
+        /** The offsets or zxids above logs. */
+        AXIS
+    }
+
+    /** What a step has done to a row. */
+    public enum Change {
+        NONE,
+        ADDED,
+        /** The status has changed, and perhaps the items too. */
+        STATUS,
+        ITEMS,
+        REMOVED,
+        ABSENT
+    }
+
+    /**
+     * @param from the column of a cell, or the time at which a bar begins
+     * @param to equal to {@code from} for a moment and for a segment boundary
+     * @param epoch of a cell; empty if it has none
+     */
+    public record Item(String text, Shape shape, int from, int to, String epoch, boolean isNew) {}
+
+    public enum Shape {
+        PLAIN,
+        UNSAFE,
+        DISCARDED,
+        BOUNDARY,
+        MOMENT
+    }
+
+    /** @param at a number of columns, or a time */
+    public record Mark(String label, int at, boolean isNew) {}
+
+    /** @param rows indexes, in ascending order */
+    public record Group(String label, List<Integer> rows, boolean isNew) {}
+
+    /** @param to the receiving lanes; empty unless it is a message */
+    public record Event(Type type, int lane, List<Integer> to, String label) {
+        public enum Type {
+            MESSAGE,
+            LOST_MESSAGE,
+            NOTE,
+            /** The label is the lane's new status, and may be empty. */
+            STATUS
+        }
+    }
+
+    /** The same figure with every text replaced. */
+    public Figure withTexts(UnaryOperator<String> replace) {
+        return new Replacement(replace, replace, replace, replace).in(this);
+    }
+
+    /** Replaces the title, the captions and all labels that have words. Paths and the cells of logs stay. */
+    public Figure translated(UnaryOperator<String> translate) {
+        UnaryOperator<String> label = text -> WORD.matcher(text).find() ? translate.apply(text) : text;
+        UnaryOperator<String> keep = UnaryOperator.identity();
+        return new Replacement(translate, label, kind == Kind.TREE ? keep : label, kind == Kind.LOGS ? keep : label)
+                .in(this);
+    }
+
+    /** Every text, once. */
+    public List<String> texts() {
+        Set<String> texts = new LinkedHashSet<>();
+        withTexts(text -> {
+            texts.add(text);
+            return text;
+        });
+        texts.remove("");
+        return new ArrayList<>(texts);
+    }
+
+    /** The title and the captions, which can be read without the drawing. */
+    public List<String> sentences() {
+        return Stream.concat(Stream.of(title), frames.stream().map(Frame::caption))
+                .toList();
+    }
+
+    private record Replacement(
+            UnaryOperator<String> sentence,
+            UnaryOperator<String> label,
+            UnaryOperator<String> name,
+            UnaryOperator<String> item) {
+        Figure in(Figure figure) {
+            return new Figure(
+                    figure.kind, sentence.apply(figure.title), in(figure.start), each(figure.frames, this::in));
+        }
+
+        private Frame in(Frame frame) {
+            return new Frame(
+                    frame.caption.isEmpty() ? "" : sentence.apply(frame.caption),
+                    each(frame.rows, this::in),
+                    each(frame.marks, old -> new Mark(label.apply(old.label), old.at, old.isNew)),
+                    each(frame.groups, old -> new Group(label.apply(old.label), old.rows, old.isNew)),
+                    each(frame.events, old -> new Event(old.type, old.lane, old.to, label.apply(old.label))));
+        }
+
+        private Row in(Row row) {
+            return new Row(
+                    name.apply(row.name),
+                    label.apply(row.status),
+                    row.role,
+                    each(
+                            row.items,
+                            old -> new Item(item.apply(old.text), old.shape, old.from, old.to, old.epoch, old.isNew)),
+                    row.change);
+        }
+
+        private static <T> List<T> each(List<T> list, UnaryOperator<T> replace) {
+            return list.stream().map(replace).toList();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package quorumbook.lessons.figure;
+
+/** A line of a figure that cannot be drawn. The parser catches it and goes on with the next line. */
+final class FigureMistake extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final String instead;
+
+    FigureMistake(String what, String instead) {
+        super(what);
+        this.instead = instead;
+    }
+
+    String instead() {
+        return instead;
+    }
+
+    /** A placeholder counts as a short value. */
+    static String atMost(int length, String what, String text) throws FigureMistake {
+        int actual = text.replaceAll("\\$\\{\\w+}", "value").length();
+        if (actual > length) {
+            throw new FigureMistake(
+                    "the %s '%s' has %d characters, which is too long for a figure".formatted(what, text, actual),
+                    "at most %d characters; the caption can say the rest".formatted(length));
+        }
+        return text;
+    }
+
+    static void atMost(int most, String what, int count) throws FigureMistake {
+        if (count > most) {
+            throw new FigureMistake(
+                    "a figure has no room for %d %s".formatted(count, what),
+                    "at most %d; leave some out, or draw two figures".formatted(most));
+        }
+    }
+}
