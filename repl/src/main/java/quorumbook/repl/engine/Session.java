@@ -140,6 +140,7 @@ final class Session implements Shell {
         Optional<Result> result = sources.isPresent()
                 ? sourceClasses.define(snippetSource.strip(), sources.get())
                 : log.refuseMain(snippetSource, ownCode::texts)
+                        .or(() -> sealedTypes.refuseUnlisted(snippetSource, whole, offset))
                         .or(() -> evaluateAsJavacWould(snippetSource, whole, offset));
         result.ifPresent(each -> log.add(OwnCode.written(each.source()), each));
         return result;
@@ -151,6 +152,7 @@ final class Session implements Shell {
     }
 
     private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
+        sealedTypes.parentsToOpen(snippet).forEach(parent -> evaluateSnippet(parent, parent, 0));
         Optional<Result> result = evaluateSnippet(edited(snippet), whole, offset);
         if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
             return result;
@@ -201,6 +203,11 @@ final class Session implements Shell {
             blocked.forEach(each ->
                     evaluateAgain(each).filter(result -> !result.succeeded()).ifPresent(errors::add));
         }
+        ownCode.snippets()
+                .filter(each -> shell.status(each) != Status.VALID)
+                .filter(each -> sealedTypes.lacksOnlyDefaultCases(results.problems(each, each.source(), 0)))
+                .toList()
+                .forEach(each -> evaluateAgain(each.source()));
         notes.stream().distinct().map(Result.Note::new).forEach(errors::add);
         notes.clear();
         return errors;

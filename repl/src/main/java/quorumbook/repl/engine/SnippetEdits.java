@@ -5,6 +5,7 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,7 +19,7 @@ import quorumbook.repl.input.JavaWords;
  */
 final class SnippetEdits {
     private static final Pattern CHANGE =
-            Pattern.compile("/\\*\\$([\\w-]{2,})\\$\\*/|/\\*\\$\\+\\*/.*?(?:/\\*\\$-\\*/|\\z)");
+            Pattern.compile("/\\*\\$([^*\\s]+)\\$\\*/|/\\*\\$\\+\\*/.*?(?:/\\*\\$-\\*/|\\z)");
 
     private final String snippet;
     private final ParsedMembers parsed;
@@ -42,19 +43,29 @@ final class SnippetEdits {
 
     /** @param keywords a regular expression */
     void hide(ModifiersTree modifiers, String keywords) {
-        String code = new JavaWords(snippet.substring(0, Math.max(0, parsed.end(modifiers)))).code();
-        for (MatchResult found : Pattern.compile("\\b(?:" + keywords + ")\\b")
-                .matcher(code)
-                .results()
-                .toList()) {
-            if (snippet.startsWith(found.group(), found.start())) {
+        hide(parsed.start(modifiers), parsed.end(modifiers), "\\b(?:" + keywords + ")\\b");
+    }
+
+    void hidePermitsClause(ClassTree type) {
+        List<? extends Tree> permitted = type.getPermitsClause();
+        if (!permitted.isEmpty()) {
+            int keyword = new JavaWords(snippet).code().lastIndexOf("permits", parsed.start(permitted.get(0)) - 1);
+            hide(keyword, parsed.end(permitted.get(permitted.size() - 1)), "\\S+");
+        }
+    }
+
+    /** The offsets are negative for a tree that has no text. */
+    private void hide(int from, int to, String tokens) {
+        String code = new JavaWords(snippet.substring(0, Math.max(0, to))).code();
+        for (MatchResult found : Pattern.compile(tokens).matcher(code).results().toList()) {
+            if (found.start() >= from && snippet.startsWith(found.group(), found.start())) {
                 add(found.start(), new Edit(found.group().length(), hidden(found.group())));
             }
         }
     }
 
-    static String hidden(String keyword) {
-        return "/*$" + keyword + "$*/";
+    static String hidden(String token) {
+        return "/*$" + token + "$*/";
     }
 
     void insert(int offset, String code) {

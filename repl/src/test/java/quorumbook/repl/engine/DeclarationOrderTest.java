@@ -2,11 +2,15 @@ package quorumbook.repl.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Methods and types work in any order, as they do in a Java source file. */
 class DeclarationOrderTest {
@@ -93,6 +97,58 @@ class DeclarationOrderTest {
                 .contains(
                         "sealed interface Edit extends Change<String> {}",
                         "non-sealed class Open implements Change<String> {}");
+    }
+
+    /** Each hierarchy has a class {@code B} that is an {@code A}. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sealed interface A permits B {} ~ non-sealed class B implements A {}",
+                "sealed interface A permits B {} ~ final class B implements A {}",
+                "public abstract sealed class A permits B {} ~ public non-sealed class B extends A {}",
+                "sealed interface A<T> permits B, /* and */\n C {} ~ record B() implements A<String> {} ~ enum C implements A<C> { X }",
+                "sealed interface A permits M {} ~ non-sealed interface M extends A {} ~ class B implements M {}",
+                "sealed interface A permits M {} ~ sealed interface M extends A permits B {} ~ record B() implements M {}",
+                "sealed interface A permits M {} ~ sealed class M implements A {} ~ non-sealed class B extends M {}",
+                "sealed interface A permits B {} ~ sealed interface Z {} ~ non-sealed class B implements A, Z {}",
+                "sealed interface A permits A.In, B { non-sealed class In implements A {} } ~ record B() implements A {}",
+                "sealed interface A { record In() implements A {} } ~ non-sealed class B implements A {}",
+                "sealed interface A {} ~ class Out { static non-sealed class In implements A {} } ~ class B extends Out.In {}",
+                "interface A { sealed interface In extends A permits B {} } ~ non-sealed class B implements A.In {}",
+                "sealed interface A permits B { static A of() { return new B(); } } ~ non-sealed class B implements A {}"
+            })
+    void aSealedHierarchyMayBeTypedInEitherOrder(String hierarchy) {
+        List<String> declarations = new ArrayList<>(List.of(hierarchy.split(" ~ ")));
+        for (int order = 0; order < 2; order++) {
+            assertThat(valueAfter("(Object) new B() instanceof A", declarations.toArray(String[]::new)))
+                    .as("%s", declarations)
+                    .endsWith("==> true");
+            assertThat(java.definitions()).containsExactlyInAnyOrderElementsOf(declarations);
+            java.restart();
+            Collections.reverse(declarations);
+        }
+    }
+
+    @Test
+    void aClassThatPermitsDoesNotListIsRefused() {
+        java.evaluate("sealed interface A permits B {} record B() implements A {}");
+
+        assertThat(java.evaluate("record C() implements A {}").succeeded()).isFalse();
+        assertThat(valueAfter(
+                        "new C() instanceof A", "sealed interface A permits B, C {}", "record C() implements A {}"))
+                .endsWith("==> true");
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void aSwitchMayComeBeforeTheSubclasses() {
+        assertThat(valueAfter(
+                        "size(new Line())",
+                        "sealed interface Shape permits Dot, Line {}",
+                        "int size(Shape s) { return switch (s) { case Dot d -> 1; case Line l -> 2; }; }",
+                        "record Dot() implements Shape {}",
+                        "non-sealed class Line implements Shape {}"))
+                .endsWith("==> 2");
     }
 
     @Test
