@@ -29,14 +29,12 @@ final class LearnerFrames {
                 .toList());
     }
 
-    /** Whether it is the learner's code that has called slf4j. */
-    static boolean areCallingSlf4j() {
+    static Optional<StackTraceElement> callerOfSlf4j() {
         return STACK.walk(
                 frames -> frames.dropWhile(frame -> !frame.getClassName().startsWith("org.slf4j."))
                         .dropWhile(frame -> frame.getClassName().startsWith("org.slf4j."))
                         .findFirst()
-                        .filter(frame -> isOwn(frame.toStackTraceElement()))
-                        .isPresent());
+                        .map(StackWalker.StackFrame::toStackTraceElement));
     }
 
     static Thrown only(Thrown thrown) {
