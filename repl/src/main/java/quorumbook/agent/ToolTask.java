@@ -1,12 +1,8 @@
 package quorumbook.agent;
 
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** One run of a command-line tool's main class, whose exit ends the run and not the JVM. */
 final class ToolTask extends Task {
@@ -16,8 +12,6 @@ final class ToolTask extends Task {
     private static final int NUDGES_BEFORE_INTERRUPT = 20;
 
     private static final int NUDGES_AFTER_END_OF_INPUT = 20;
-
-    private static final String STANDARD_INPUT = "/dev/stdin";
 
     private final String mainClass;
     private final List<String> arguments;
@@ -35,13 +29,10 @@ final class ToolTask extends Task {
     byte[] work() throws Exception {
         exit.begin();
         int status;
-        Optional<Path> input = arguments.contains(STANDARD_INPUT) ? Optional.of(savedInput()) : Optional.empty();
+        ToolArguments files = new ToolArguments();
         try {
             Method main = Class.forName(mainClass).getMethod("main", String[].class);
-            main.invoke(null, (Object) arguments.stream()
-                    .map(each ->
-                            each.equals(STANDARD_INPUT) ? input.orElseThrow().toString() : each)
-                    .toArray(String[]::new));
+            main.invoke(null, (Object) files.withCopies(arguments));
             status = exit.status().orElse(0);
         } catch (InvocationTargetException e) {
             exit.unwound();
@@ -53,17 +44,9 @@ final class ToolTask extends Task {
         } finally {
             exit.unwound();
             exit.runHooks();
-            if (input.isPresent()) {
-                Files.deleteIfExists(input.get());
-            }
+            files.close();
         }
         return ended(isStopping() ? INTERRUPTED : status);
-    }
-
-    /** The real standard input of this JVM carries our protocol, so a tool that names it as a file gets a copy of its input. */
-    private static Path savedInput() throws IOException {
-        byte[] content = System.in.readAllBytes();
-        return Files.write(Files.createTempFile("quorumbook-", ".json"), content);
     }
 
     @Override

@@ -14,22 +14,22 @@ import java.util.regex.Pattern;
  * The addresses that tutorials use, such as {@code localhost:2181}. The lab's servers listen elsewhere, and a server of the
  * user's own may listen there, so no client may connect to them.
  */
-public final class UsualAddresses {
+final class UsualAddresses {
     private static final String THIS_MACHINE = "localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|\\[::1]";
 
-    /** Group 1 is the number in a host name such as {@code zk2}. Without a port, ZooKeeper's client takes 2181. */
-    public static final Pattern ZOOKEEPER = Pattern.compile(
-            "(?:" + THIS_MACHINE + "|(?:zookeeper|zoo|zk)(\\d)?)(?::218[1-5])?", Pattern.CASE_INSENSITIVE);
+    /** Without a port, ZooKeeper's client takes 2181. */
+    private static final Pattern ZOOKEEPER = Pattern.compile(
+            "(?:" + THIS_MACHINE + "|(?:zookeeper|zoo|zk)\\d?)(?::218[1-5])?", Pattern.CASE_INSENSITIVE);
 
-    /** Group 1 is the number in a host name such as {@code kafka2}. */
-    public static final Pattern KAFKA = Pattern.compile(
-            "(?:\\w+://)?(?:" + THIS_MACHINE + "|(?:kafka|broker)-?(\\d)?):(?:909[2-4]|[1-3]9092)",
+    private static final Pattern KAFKA = Pattern.compile(
+            "(?:\\w+://)?(?:" + THIS_MACHINE + "|(?:kafka|broker)-?\\d?):(?:909[2-4]|[1-3]9092)",
             Pattern.CASE_INSENSITIVE);
 
     private static final Pattern LOOPBACK =
             Pattern.compile("(?:\\w+://)?(?:" + THIS_MACHINE + ")(:\\d+)?", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern BOOTSTRAP_SERVERS = Pattern.compile("\\sbootstrap\\.servers = \\[([^\n]*)]");
+    private static final Pattern BOOTSTRAP_SERVERS =
+            Pattern.compile("\\sbootstrap\\.(?:servers|controllers) = \\[([^\n]*)]");
 
     private UsualAddresses() {}
 
@@ -41,7 +41,7 @@ public final class UsualAddresses {
     /** @param configuration as a Kafka client lists it when it is created */
     static void refuseKafkaConfiguration(String configuration) {
         Matcher servers = BOOTSTRAP_SERVERS.matcher(configuration);
-        if (servers.find()) {
+        while (servers.find()) {
             refuse(servers.group(1), KAFKA, Given.bootstrapServers(), "bootstrapServers()");
         }
     }

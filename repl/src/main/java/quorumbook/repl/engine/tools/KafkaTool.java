@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,14 +69,6 @@ record KafkaTool(String name, String mainClass, String address) {
         return name.equals("kafka-topics") || name.equals("kafka-console-producer");
     }
 
-    /** The arguments with the lab's brokers in place of the addresses that tutorials use. */
-    static List<String> withLabAddresses(List<String> arguments, String brokers) {
-        return IntStream.range(0, arguments.size())
-                .mapToObj(at ->
-                        LabAddresses.inKafkaArgument(at == 0 ? "" : arguments.get(at - 1), arguments.get(at), brokers))
-                .toList();
-    }
-
     /** Whether it only reads, and goes on until it is stopped. */
     boolean isConsumer() {
         return name.endsWith("-consumer");
@@ -86,10 +77,8 @@ record KafkaTool(String name, String mainClass, String address) {
     /** Whether the tool asks brokers, and the arguments do not say which. */
     boolean lacksAddress(List<String> arguments) {
         boolean addressedAlready = arguments.stream()
-                .map(argument -> argument.replaceFirst("=.*", ""))
-                .anyMatch(argument -> argument.startsWith("--bootstrap-")
-                        || argument.equals(address)
-                        || argument.equals("bootstrap.servers"));
+                .anyMatch(argument -> argument.matches("(?:--?boot|-[bC](?![a-z]+-)|bootstrap\\.servers=).*")
+                        || argument.replaceFirst("=.*", "").equals(address));
         boolean asksForHelp = arguments.contains("--help") || arguments.contains("--version");
         return !address.isEmpty() && !addressedAlready && !asksForHelp;
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -167,11 +168,13 @@ public final class KafkaTools implements AutoCloseable {
             return unknown(words.isEmpty() ? "" : words.get(0));
         }
         List<String> typed = words.subList(1, words.size());
-        List<String> given = KafkaTool.withLabAddresses(typed, brokers);
+        List<String> notes = new ArrayList<>();
+        List<String> given = LabAddresses.inKafkaArguments(typed, brokers, notes::add);
         if (brokers.isEmpty() && (tool.get().lacksAddress(given) || !given.equals(typed))) {
             output.err("This cluster has no Kafka.\n");
             return 1;
         }
+        notes.forEach(note -> output.err(Texts.of("{0}\n", note)));
         List<String> all = tool.get().addressed(given, brokers);
         List<String> arguments = output.isAttended() ? all : tool.get().endingByItself(all);
         errors = new ToolErrors(tool.get().name());

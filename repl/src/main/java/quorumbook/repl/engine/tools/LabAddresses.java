@@ -1,50 +1,117 @@
 package quorumbook.repl.engine.tools;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.agent.UsualAddresses;
+import quorumbook.labs.kit.Message;
 
-/** Replaces the addresses that tutorials use, in a tool's arguments, with those of the lab's servers. */
+/**
+ * Replaces the addresses that tutorials use, in a tool's arguments, with those of the lab's servers. A server of the user's own may
+ * listen at such an address, so no tool may connect to it.
+ */
 final class LabAddresses {
-    private static final List<String> TAKE_BROKERS = List.of("--bootstrap-server", "--broker-list");
-    private static final Pattern WITH_BROKERS =
-            Pattern.compile("(--bootstrap-server=|--broker-list=|bootstrap\\.servers=)(.*)");
+    private static final String THIS_MACHINE = "localhost(?:\\.localdomain)?|127(?:\\.\\d+){1,3}|0\\.0\\.0\\.0"
+            + "|\\[?[0:]*:[01]?]?|host\\.docker\\.internal|";
+    private static final String ZOOKEEPER_PORTS = "[1-4]?218\\d|[23]888";
+    private static final String KAFKA_PORTS = "[1-4]?909\\d|9[1-3]92";
+
+    /** Without a port, ZooKeeper's client takes 2181. */
+    private static final Pattern USUAL = Pattern.compile(
+            "(?=.)(?:\\w+://)?(?:(?<local>" + THIS_MACHINE + ")"
+                    + "|(?:zookeeper|zoo|zk|kafka|broker|(?:kafka-)?controller)[-_]?(?<number>\\d{1,2})?)"
+                    + "(?::(?<port>(?<ofZooKeeper>" + ZOOKEEPER_PORTS + ")|" + KAFKA_PORTS + "))?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Some tools take an option with one dash, or any unique prefix of it; kafka-cluster also has -b and -C. */
+    private static final Pattern OPTION_WITH_VALUE =
+            Pattern.compile("(--?b[a-z-]*=|(?:.*=)?bootstrap\\.(?:servers|controllers)\\s*=|-[bC](?=.*:\\d))(.*)");
+
+    private static final Pattern OPTION = Pattern.compile("--?b[a-z-]*|-C");
+    private static final Pattern CONTROLLER_OPTION = Pattern.compile("--?bootstrap-c[a-z]*=?|-C");
 
     private LabAddresses() {}
 
     /** A chroot path at the end stays. */
     static String inConnectString(String typed, String ensemble) {
         int path = typed.contains("/") ? typed.indexOf('/') : typed.length();
-        return replace(typed.substring(0, path), UsualAddresses.ZOOKEEPER, ensemble) + typed.substring(path);
+        return replace(typed.substring(0, path), ensemble) + typed.substring(path);
     }
 
-    /** @param previous the argument before this one */
-    static String inKafkaArgument(String previous, String argument, String brokers) {
-        Matcher setting = WITH_BROKERS.matcher(argument);
-        if (setting.matches()) {
-            return setting.group(1) + replace(setting.group(2), UsualAddresses.KAFKA, brokers);
+    /**
+     * A controller's listener cannot be reached from outside a container or from the sandbox, so its usual address becomes the
+     * brokers', which forward the requests.
+     *
+     * @param tell gets a sentence for each change that the learner could notice
+     */
+    static List<String> inKafkaArguments(List<String> typed, String brokers, Consumer<String> tell) {
+        List<String> arguments = new ArrayList<>();
+        for (int at = 0; at < typed.size(); at++) {
+            Matcher joined = OPTION_WITH_VALUE.matcher(typed.get(at));
+            if (joined.matches()) {
+                arguments.add(String.join("", mapped(joined.group(1), joined.group(2), brokers, tell)));
+            } else if (OPTION.matcher(typed.get(at)).matches()
+                    && at + 1 < typed.size()
+                    && isAddress(typed.get(at + 1))) {
+                arguments.addAll(mapped(typed.get(at), typed.get(++at), brokers, tell));
+            } else {
+                arguments.add(typed.get(at));
+            }
         }
-        return TAKE_BROKERS.contains(previous) ? replace(argument, UsualAddresses.KAFKA, brokers) : argument;
+        return arguments;
     }
 
-    /** A host name with a number means that server, and any other usual address means all of them. */
-    private static String replace(String addresses, Pattern usual, String ofTheLab) {
+    private static boolean isAddress(String value) {
+        return value.contains(":") && !value.startsWith("-");
+    }
+
+    private static List<String> mapped(String option, String typed, String brokers, Consumer<String> tell) {
+        String addresses = isAddress(typed) ? replace(typed, brokers) : typed;
+        if (addresses.equals(typed)) {
+            return List.of(option, typed);
+        }
+        if (CONTROLLER_OPTION.matcher(option).matches()) {
+            tell.accept("Here the brokers forward requests to the controller, so this runs with --bootstrap-server.");
+            return List.of(
+                    option.equals("-C") ? "-b" : option.replaceFirst("[a-z-]+", "--bootstrap-server"), addresses);
+        }
+        Matcher first = USUAL.matcher(typed.split(",", 2)[0]);
+        if (first.matches() && first.group("ofZooKeeper") != null) {
+            tell.accept(Message.of(
+                    "{0} is an address of ZooKeeper, but this tool needs a broker. It runs with the brokers of this lab.",
+                    first.group()));
+        }
+        return List.of(option, addresses);
+    }
+
+    private static String replace(String addresses, String ofTheLab) {
         List<String> servers = List.of(ofTheLab.split(","));
         return Stream.of(addresses.split(",", -1))
-                .flatMap(address -> {
-                    Matcher found = usual.matcher(address);
-                    if (!found.matches() || servers.contains(address)) {
-                        return Stream.of(address);
-                    }
-                    int number = found.group(1) == null ? 0 : Integer.parseInt(found.group(1));
-                    return number >= 1 && number <= servers.size()
-                            ? Stream.of(servers.get(number - 1))
-                            : servers.stream();
-                })
+                .flatMap(address -> meant(address, servers))
                 .distinct()
                 .collect(Collectors.joining(","));
+    }
+
+    /** A port of the lab or a host name with a number means that server, and any other usual address means all of them. */
+    private static Stream<String> meant(String address, List<String> servers) {
+        Matcher usual = USUAL.matcher(address.strip());
+        if (!usual.matches()) {
+            return Stream.of(address);
+        }
+        String local = "127.0.0.1:" + usual.group("port");
+        // The playground's first server has the usual port, which stands for the whole cluster unless it is typed as
+        // shown.
+        if (servers.contains(address) || (usual.group("local") != null && isDrawn(usual) && servers.contains(local))) {
+            return Stream.of(local);
+        }
+        int number = usual.group("number") == null ? 0 : Integer.parseInt(usual.group("number"));
+        return number >= 1 && number <= servers.size() ? Stream.of(servers.get(number - 1)) : servers.stream();
+    }
+
+    private static boolean isDrawn(Matcher usual) {
+        return usual.group("port") != null && usual.group("port").length() > 4;
     }
 }

@@ -19,6 +19,7 @@ class KafkaToolTest {
                 + " --bootstrap-server here:1 --generate --broker-list 1;2",
         "kafka-replica-verification --broker-list there:2, --broker-list there:2",
         "kafka-cluster cluster-id, cluster-id --bootstrap-server here:1",
+        "kafka-cluster cluster-id -b there:2, cluster-id -b there:2",
         "kafka-topics --help, --help"
     })
     void addressesAreFilledInWhereNoneAreGiven(String typed, String run) {
@@ -37,7 +38,7 @@ class KafkaToolTest {
     void linesOfKafkasDocumentationAreMeantForTheBrokersHere(String copied) {
         List<String> words = List.of(copied.split(" "));
         KafkaTool tool = KafkaTool.named(words.get(0)).orElseThrow();
-        List<String> arguments = KafkaTool.withLabAddresses(words.subList(1, words.size()), "here:1");
+        List<String> arguments = LabAddresses.inKafkaArguments(words.subList(1, words.size()), "here:1", note -> {});
         assertThat(String.join(" ", tool.addressed(arguments, "here:1")).split("[ =]"))
                 .containsExactlyInAnyOrder("--bootstrap-server", "here:1", "--list");
     }
