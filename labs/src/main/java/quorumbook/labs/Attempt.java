@@ -19,6 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.SteadyClock;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.text.Texts;
 
@@ -188,7 +189,10 @@ public final class Attempt implements AutoCloseable {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            String why = e.getMessage() == null ? e.toString() : e.getMessage();
+            Unexpected.log("The trial of " + lab.id() + " failed.", e);
+            String why = e instanceof ClusterException
+                    ? String.valueOf(e.getMessage())
+                    : Texts.of("the lab's trial threw {0}; the stack trace is in {1}", e, Unexpected.logFile());
             Verdict verdict = Verdict.unknown(why, "see /cluster, then /check again");
             List<Report.Judged> judged = lab.checks().stream()
                     .map(check -> new Report.Judged(check, verdict))

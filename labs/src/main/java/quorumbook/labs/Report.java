@@ -8,6 +8,7 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
 /** What one trial came to: a verdict for each declared check, in their order, and the history they rest on. */
@@ -40,9 +41,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         try {
             return check.judge().apply(history);
         } catch (RuntimeException e) {
-            return Verdict.unknown(
-                    Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e),
-                    "this is a bug of ours; please report it");
+            return Verdict.unknown(Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.logged(e));
         }
     }
 

@@ -69,7 +69,7 @@ final class Commands {
                 }
             };
         } catch (IOException | ReflectiveOperationException | LinkageError | OutOfMemoryError e) {
-            return Message.of(Answer.BROKEN, e.toString());
+            return Message.broken(e);
         }
     }
 

@@ -5,6 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /** Bytes of a command or a reply: one byte that says which, then its fields. */
@@ -27,6 +29,20 @@ public final class Message {
 
     public static byte[] of(Answer answer, String text) {
         return bytes(answer.ordinal(), out -> Text.write(out, text));
+    }
+
+    /** The stack trace follows the description, for the log. */
+    public static byte[] broken(Throwable failure) {
+        return of(Answer.BROKEN, out -> {
+            Text.write(out, failure.toString());
+            Text.write(out, stackTrace(failure));
+        });
+    }
+
+    public static String stackTrace(Throwable failure) {
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        return trace.toString();
     }
 
     public static DataInputStream open(byte[] message) {

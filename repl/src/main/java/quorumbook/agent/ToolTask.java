@@ -51,7 +51,7 @@ final class ToolTask extends Task {
 
     @Override
     byte[] failed(Throwable thrown) {
-        return isStopping() ? stopped() : Message.of(Answer.BROKEN, thrown.toString());
+        return isStopping() ? stopped() : Message.broken(thrown);
     }
 
     @Override

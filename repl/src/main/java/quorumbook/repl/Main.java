@@ -1,17 +1,17 @@
 package quorumbook.repl;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.Quorumbook;
+import quorumbook.repl.cli.terminal.LogSetup;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.TranslationException;
@@ -36,9 +36,9 @@ public final class Main {
 
     private static void crashed(Throwable failure) {
         try {
+            String request = Unexpected.logged(failure);
             PlainScreen.ofStandardStreams().stream(
-                    Screen.Stream.ERR, "Quorumbook has crashed: " + failure + ". Please report it.\n");
-            LoggerFactory.getLogger(Main.class).error("crashed", failure);
+                    Screen.Stream.ERR, "Quorumbook has crashed: " + failure + ". " + request + "\n");
         } finally {
             System.exit(TROUBLE);
         }
@@ -52,7 +52,14 @@ public final class Main {
             if (arguments.length > 0 && arguments[0].equals(Built.COMMAND)) {
                 return Built.run(Path.of(System.getProperty("quorumbook.home", ".")));
             }
-            logToFile(Places.ofThisUser().state());
+            Optional<String> level = LogSetup.level(System.getenv());
+            if (level.isEmpty()) {
+                PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, LogSetup.notALevel(System.getenv()) + "\n");
+                return USAGE;
+            }
+            LogSetup.start(Places.ofThisUser().state(), level.get());
+            LogSetup.reportUncaughtTo(
+                    message -> PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, message + "\n"));
             Optional<RuntimeChoice> choice =
                     RuntimeChoice.named(System.getenv().getOrDefault("QUORUMBOOK_RUNTIME", "auto"));
             // The command line would slow the first prompt; it also knows what to say of a word that is no runtime.
@@ -61,26 +68,9 @@ public final class Main {
                             choice.get(), new Prompt.Start(Optional.empty(), Optional.empty(), Optional.empty()))
                     : Quorumbook.run(arguments, PromptLauncher::open);
         } catch (ClusterException | LessonException | TranslationException e) {
+            Unexpected.logUnlessRefusal(e);
             PlainScreen.ofStandardStreams().show(Page.of(Span.bad(String.valueOf(e.getMessage()))));
             return e instanceof TranslationException ? USAGE : TROUBLE;
         }
-    }
-
-    /** What libraries log must not reach the screen; must run before the first of them is loaded. */
-    private static void logToFile(Path state) {
-        try {
-            Files.createDirectories(state);
-        } catch (IOException e) {
-            throw new ClusterException(
-                    "Cannot write to " + state + " (" + e.getMessage() + "). Free some space there, or set "
-                            + "QUORUMBOOK_STATE to a folder that you can write to.",
-                    e);
-        }
-        // Named, so that slf4j does not open every jar in search of it.
-        System.setProperty("slf4j.provider", "org.slf4j.simple.SimpleServiceProvider");
-        System.setProperty("slf4j.internal.verbosity", "WARN");
-        System.setProperty(
-                "org.slf4j.simpleLogger.logFile", state.resolve("workbook.log").toString());
-        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
     }
 }

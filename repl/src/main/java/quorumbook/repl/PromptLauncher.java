@@ -17,10 +17,12 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.terminal.InteractivePrompt;
 import quorumbook.repl.cli.terminal.InteractiveScreen;
+import quorumbook.repl.cli.terminal.LogSetup;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.cli.terminal.ScriptedRun;
 import quorumbook.repl.course.Book;
@@ -108,6 +110,7 @@ final class PromptLauncher {
             Program begun, Book book, InteractiveScreen terminal, Optional<ClusterSpec> playground) {
         Places places = begun.places();
         begun.reportTo(terminal);
+        LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
                 Program program = begun;
                 Workbook workbook =
@@ -188,6 +191,7 @@ final class PromptLauncher {
                 chosen.backend().warmUp(program.run());
             }
         } catch (ClusterException e) {
+            Unexpected.logUnlessRefusal(e);
             screen.happened(Page.of(Span.bad(String.valueOf(e.getMessage()))));
         }
     }

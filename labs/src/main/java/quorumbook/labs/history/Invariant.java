@@ -1,6 +1,7 @@
 package quorumbook.labs.history;
 
 import java.util.Optional;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -21,7 +22,8 @@ public interface Invariant {
         try {
             return look(history);
         } catch (RuntimeException e) {
-            return new Judgement.CannotTell(Texts.of("the judge stumbled, which is a bug of ours: {0}", e));
+            return new Judgement.CannotTell(
+                    Texts.of("the judge stumbled, which is a bug of ours: {0}. {1}", e, Unexpected.logged(e)));
         }
     }
 }

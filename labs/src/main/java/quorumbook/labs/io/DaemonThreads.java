@@ -1,6 +1,10 @@
 package quorumbook.labs.io;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Named threads that do not keep the JVM alive. Code that runs in a learner's or a server's JVM cannot use this class. */
 public final class DaemonThreads {
@@ -20,5 +24,27 @@ public final class DaemonThreads {
 
     public static ThreadFactory factory(String name) {
         return work -> unstarted(name, work);
+    }
+
+    /** A scheduler that logs the exception of a task. The JDK's only keeps it in a future, which nobody reads for a timer. */
+    public static ScheduledThreadPoolExecutor scheduler(String name, int threads) {
+        return new ScheduledThreadPoolExecutor(threads, factory(name)) {
+            @Override
+            protected void afterExecute(Runnable task, @Nullable Throwable unused) {
+                if (task instanceof Future<?> future && future.isDone() && !future.isCancelled() && !isShutdown()) {
+                    logFailure(future);
+                }
+            }
+        };
+    }
+
+    private static void logFailure(Future<?> done) {
+        try {
+            done.get();
+        } catch (ExecutionException e) {
+            Unexpected.log("A scheduled task failed.", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -12,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
@@ -22,6 +21,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.history.Waited;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.text.WorkerNames;
 
@@ -100,7 +100,7 @@ public final class Case extends Trial {
                 data.deleteZnodes();
             }
         } catch (Exception e) {
-            LoggerFactory.getLogger(Case.class).debug("A case was not cleaned up; the next reset will do that.", e);
+            Unexpected.logFailedPoll("A case was not cleaned up; the next reset will do that.", e);
         }
     }
 

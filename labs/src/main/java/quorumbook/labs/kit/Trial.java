@@ -37,6 +37,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Waited;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.workload.TreeWalk;
 
@@ -133,6 +134,7 @@ public sealed class Trial permits Case {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
+            Unexpected.log("The trial of " + lab.id() + " ended early.", e);
             note(ERROR, explain(e));
             return End.EARLY;
         }
@@ -149,9 +151,9 @@ public sealed class Trial permits Case {
                         .startsWith(exercise.isEmpty() ? lab.getClass().getName() : exercise + "."))
                 .findFirst()
                 .map(frame -> Message.of(
-                        "the lab's trial threw {0} at {1}:{2}",
-                        e, String.valueOf(frame.getFileName()), frame.getLineNumber()))
-                .orElse(Message.of("the lab's trial threw {0}", e));
+                        "the lab's trial threw {0} at {1}:{2}; the stack trace is in {3}",
+                        e, String.valueOf(frame.getFileName()), frame.getLineNumber(), Unexpected.logFile()))
+                .orElse(Message.of("the lab's trial threw {0}; the stack trace is in {1}", e, Unexpected.logFile()));
     }
 
     /** Ends all workers so far, at the same time, since each takes a moment to close its sessions. */

@@ -12,6 +12,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Handshake;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.probe.SessionProbe;
 import quorumbook.labs.program.Halt;
 
@@ -47,6 +48,7 @@ final class WorkerProxy {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (Exception e) {
+                Unexpected.log("A change between two requests failed.", e);
                 trial.record(at ->
                         new Event.Unproved(at, Message.of("a change between two requests of {0}", name), e.toString()));
             }

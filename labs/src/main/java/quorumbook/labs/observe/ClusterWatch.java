@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +24,7 @@ import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 
 /**
  * Looks at one cluster about three times a second, from launch to close, on one thread of its own, so that whoever wants
@@ -60,7 +60,7 @@ public final class ClusterWatch implements AutoCloseable {
         this.clock = clock;
         this.kafka = cluster.bootstrapServers().isEmpty() ? Optional.empty() : Optional.of(new KafkaSight(cluster));
         this.latest = observation(clock.instant(), Map.of(), KafkaSight.Answer.NONE);
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("cluster-watch"));
+        this.thread = DaemonThreads.scheduler("cluster-watch", 1);
     }
 
     /** Starts to look. The first observations may well show silent servers: they are still starting. */
@@ -124,7 +124,7 @@ public final class ClusterWatch implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             // The next look may succeed; ending the watch for ever would freeze the status line.
-            LOG.debug("a look at the cluster failed", e);
+            Unexpected.logFailedPoll("a look at the cluster failed", e);
         }
     }
 

@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
@@ -125,7 +126,10 @@ public final class Quorumbook implements Callable<Integer> {
             return failure instanceof CourseException || failure instanceof TranslationException ? USAGE : TROUBLE;
         });
         // For a failure that neither handler gets; picocli's own code for it is 1.
-        line.setExitCodeExceptionMapper(failure -> TROUBLE);
+        line.setExitCodeExceptionMapper(failure -> {
+            line.getErr().println(sentence(failure));
+            return TROUBLE;
+        });
         return line.execute(arguments);
     }
 
@@ -136,15 +140,17 @@ public final class Quorumbook implements Callable<Integer> {
         return line;
     }
 
-    private static String sentence(Exception failure) {
-        return failure instanceof ClusterException
-                        || failure instanceof LessonException
-                        || failure instanceof StoreException
-                        || failure instanceof ProofException
-                        || failure instanceof CourseException
-                        || failure instanceof TranslationException
-                ? String.valueOf(failure.getMessage())
-                : "That went wrong on our side: " + failure + ". Please report it.";
+    private static String sentence(Throwable failure) {
+        if (failure instanceof ClusterException
+                || failure instanceof LessonException
+                || failure instanceof StoreException
+                || failure instanceof ProofException
+                || failure instanceof CourseException
+                || failure instanceof TranslationException) {
+            Unexpected.logUnlessRefusal(failure);
+            return String.valueOf(failure.getMessage());
+        }
+        return Unexpected.report(failure);
     }
 
     @Override

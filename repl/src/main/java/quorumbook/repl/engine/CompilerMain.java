@@ -11,7 +11,9 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import quorumbook.agent.Message;
 import quorumbook.agent.Text;
 import quorumbook.labs.program.NotRunnableException;
 
@@ -40,7 +42,7 @@ public final class CompilerMain implements Errands {
             } catch (NotRunnableException e) {
                 say(Response.REFUSED, text(String.valueOf(e.getMessage())));
             } catch (RuntimeException | StackOverflowError e) {
-                say(Response.BROKEN, text(e.toString()));
+                say(Response.BROKEN, Message.stackTrace(e).getBytes(StandardCharsets.UTF_8));
             }
         }
     }

@@ -6,9 +6,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 import quorumbook.agent.Text;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.sandbox.ResourceLimit;
@@ -215,6 +217,12 @@ final class RemoteShell implements Shell {
         Optional<Compiler.Said> said = compiler.ask(request, content, errands);
         boolean spent = compiler.cpu().minus(before).compareTo(MOST_CPU) > 0;
         boolean broken = said.filter(each -> each.response() == Response.BROKEN).isPresent();
+        if (broken) {
+            LoggerFactory.getLogger(RemoteShell.class)
+                    .error(
+                            "The compiler's JVM failed with {}",
+                            new String(said.orElseThrow().content(), StandardCharsets.UTF_8));
+        }
         // What breaks a compiler, such as types without end, is not what a person writes either.
         if (said.isEmpty() || broken || spent && request != Request.CLOSE) {
             return tooMuch();

@@ -17,8 +17,7 @@ final class Stopping implements AutoCloseable {
     private static final long BETWEEN_REMINDERS_MILLIS = 100;
 
     private final LearnerJvm jvm;
-    private final ScheduledThreadPoolExecutor clock =
-            new ScheduledThreadPoolExecutor(2, DaemonThreads.factory("learner-clock"));
+    private final ScheduledThreadPoolExecutor clock = DaemonThreads.scheduler("learner-clock", 2);
 
     Stopping(LearnerJvm jvm) {
         this.jvm = jvm;

@@ -23,6 +23,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Compilers;
@@ -222,6 +223,7 @@ public final class Program implements AutoCloseable {
             return true;
         } catch (RuntimeException e) {
             if (!Thread.currentThread().isInterrupted()) {
+                Unexpected.log("What an earlier run left behind was not removed.", e);
                 told.add(
                         Texts.of("Could not clean up everything that an earlier run left behind: {0}", e.getMessage()));
             }

@@ -2,10 +2,10 @@ package quorumbook.repl.workbook;
 
 import java.util.List;
 import java.util.Map;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.attempt.Submission;
 
 /** The three ways in which a learner at the prompt finds out the answer to a question, so that it is no longer a prediction. */
@@ -32,7 +32,7 @@ final class KnownResults {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            LoggerFactory.getLogger(KnownResults.class).debug("cannot tell whether the experiment is done", e);
+            Unexpected.logFailedPoll("cannot tell whether the experiment is done", e);
         }
     }
 

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
@@ -66,7 +66,7 @@ final class ClickTopic {
 
     /** It waits for the group to keep up. On a slow machine a backlog would make batches so long that a timer commits after each. */
     void keepWritingDuring(WorkerGroup group, Trial.Action action) throws Exception {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        ScheduledExecutorService timer = DaemonThreads.scheduler("quorumbook-clicks", 1);
         Future<?> writing = timer.scheduleWithFixedDelay(
                 () -> send(values().size() < MAX_RECORDS && group.hasProcessed(values()) ? 2 : 0),
                 0,

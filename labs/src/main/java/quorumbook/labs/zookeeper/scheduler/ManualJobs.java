@@ -9,13 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Project;
 import quorumbook.labs.kit.RunningSystem;
@@ -27,8 +26,7 @@ final class ManualJobs implements AutoCloseable {
 
     private final Jobs jobs;
     private final Map<String, Future<?>> workers = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-scheduler-workers"));
+    private final ScheduledExecutorService timer = DaemonThreads.scheduler("quorumbook-scheduler-workers", 1);
 
     private ManualJobs(RunningSystem system) {
         this.jobs = new Jobs(system.bench(), system.given(Stages.ROOT));
@@ -112,7 +110,7 @@ final class ManualJobs implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
-            LoggerFactory.getLogger(ManualJobs.class).debug("A worker's request failed.", e);
+            Unexpected.logFailedPoll("A worker's request failed.", e);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.history.Given;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.attempt.AttemptSession;
@@ -92,11 +93,14 @@ public final class InputDispatcher implements InputRunner {
             return failed(Span.plain(String.valueOf(e.getMessage())));
         } catch (ClusterException | LessonException | IllegalArgumentException e) {
             if (e instanceof Trouble) {
+                Unexpected.log("The servers or the runtime failed.", e);
                 session.infrastructureFailed(String.valueOf(e.getMessage()));
+            } else {
+                Unexpected.logUnlessRefusal(e);
             }
             return failed(Span.bad(String.valueOf(e.getMessage())));
         } catch (Exception e) {
-            String message = Message.of("That went wrong on our side: {0}. Please report it.", e);
+            String message = Unexpected.report(e);
             // Stopping an input at a limit can make its I/O throw. The limit then decides who is to blame.
             if (interrupts.get() == interruptsBefore) {
                 session.infrastructureFailed(message);

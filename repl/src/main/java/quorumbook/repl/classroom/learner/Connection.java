@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.HelpRequest;
@@ -226,8 +227,8 @@ final class Connection {
         } catch (RuntimeException e) {
             stopped = true;
             report(Outcome.refused(Texts.of(
-                    "The connection to your class has failed on our side: {0}. Please report it. /join connects again.",
-                    e)));
+                    "The connection to your class has failed on our side: {0}. /join connects again. {1}",
+                    e, Unexpected.logged(e))));
         } finally {
             connected = false;
             ended.complete(new Outcome(true, Page.empty()));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Announcements;
 import quorumbook.repl.classroom.room.ClassRow;
@@ -60,11 +61,12 @@ record TeacherPage(
                 (wrong, request) -> request.status(HttpStatus.BAD_REQUEST)
                         .contentType(TEXT)
                         .result(String.valueOf(wrong.getMessage())));
-        config.routes.exception(
-                IOException.class,
-                (failure, request) -> request.status(HttpStatus.SERVICE_UNAVAILABLE)
-                        .contentType(TEXT)
-                        .result("The class's folder cannot be written. Free some disk space, and try again."));
+        config.routes.exception(IOException.class, (failure, request) -> {
+            Unexpected.log("The class's folder could not be written.", failure);
+            request.status(HttpStatus.SERVICE_UNAVAILABLE)
+                    .contentType(TEXT)
+                    .result("The class's folder cannot be written. Free some disk space, and try again.");
+        });
     }
 
     private void installRowEditor(JavalinConfig config) {

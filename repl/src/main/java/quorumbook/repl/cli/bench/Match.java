@@ -7,6 +7,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.page.Span;
 
 /** A contest being held: runs in turn, each side first every other time, and its rows of the table. */
@@ -54,7 +55,7 @@ final class Match {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            trouble = Optional.of("it failed: " + e);
+            trouble = Optional.of(Unexpected.report(e));
         }
     }
 

@@ -7,8 +7,7 @@ import java.time.Instant;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
-import org.slf4j.LoggerFactory;
-import quorumbook.labs.text.Texts;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Conversation.Turn;
@@ -129,10 +128,8 @@ public final class InteractivePrompt {
         try {
             return screen.working(conversation::interrupt, () -> conversation.submitAll(input));
         } catch (RuntimeException e) {
-            LoggerFactory.getLogger(InteractivePrompt.class).debug("a turn failed", e);
-            screen.show(Page.of(
-                    Span.bad(Texts.of("the workbook itself failed: {0}", e)),
-                    Span.plain(". This is our fault and not yours; /reset brings the lab back to its beginning.")));
+            screen.show(Page.of(Span.bad(Unexpected.report(e)))
+                    .then(Page.of(Span.plain("If the lab no longer works, /reset starts it again."))));
             return Turn.FAILED;
         }
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Columns;
@@ -56,7 +56,7 @@ final class Ticking implements AutoCloseable {
         bottom = new BottomLine(terminal);
         repaints = look.motion() == Look.Motion.REPAINTS;
         size = terminal.getSize();
-        executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("screen"));
+        executor = DaemonThreads.scheduler("screen", 1);
         Future<?> unused =
                 executor.scheduleWithFixedDelay(this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -194,7 +194,7 @@ final class Ticking implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             // The next tick may fare better; without this the bottom line would stand still for ever.
-            LoggerFactory.getLogger(Ticking.class).debug("the screen could not be brought up to date", e);
+            Unexpected.logFailedPoll("the screen could not be brought up to date", e);
         } finally {
             flow.lock.unlock();
         }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.LoggerFactory;
 import quorumbook.agent.Channel;
 import quorumbook.agent.FrameOutput;
 import quorumbook.labs.io.DaemonThreads;
@@ -284,6 +285,10 @@ public final class ChildJvm implements AutoCloseable {
                 hearing.lastWords().toString(),
                 reached,
                 taken);
+        if (!closing && !ending.orderly() && !ending.lastWords().isBlank()) {
+            LoggerFactory.getLogger(ChildJvm.class)
+                    .error("A child JVM ended with status {}:\n{}", end.status(), ending.lastWords());
+        }
         if ((taken || !ending.started()) && !closing && !allowance.isWithdrawn()) {
             ground.failed(ending.inWords());
         }

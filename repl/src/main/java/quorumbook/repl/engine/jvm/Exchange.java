@@ -1,11 +1,17 @@
 package quorumbook.repl.engine.jvm;
 
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.LoggerFactory;
+import quorumbook.agent.Answer;
+import quorumbook.agent.Message;
+import quorumbook.agent.Text;
 import quorumbook.labs.await.Patient;
 
 /** What is waited for: the greeting of a JVM, the reply to the one command at a time, its end. */
@@ -53,7 +59,21 @@ final class Exchange {
     }
 
     void replied(byte[] reply) {
-        awaited.ifPresent(each -> each.complete(reply));
+        awaited.ifPresent(each -> {
+            logIfBroken(reply);
+            each.complete(reply);
+        });
+    }
+
+    private static void logIfBroken(byte[] reply) {
+        try (DataInputStream in = Message.open(reply)) {
+            if (Answer.read(in) == Answer.BROKEN) {
+                LoggerFactory.getLogger(Exchange.class)
+                        .error("A child JVM failed with {}\n{}", Text.read(in), Text.read(in));
+            }
+        } catch (IOException malformed) {
+            // The caller reads the same bytes, and reports it.
+        }
     }
 
     /** That was all; tells whether somebody waited for a reply, who is told by that. */

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,8 +47,7 @@ public final class KafkaTools implements AutoCloseable {
     private final Supplier<Launch> launch;
     private final WarmTools warm;
     private final Output output;
-    private final ScheduledExecutorService clock =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("kafka-tools-clock"));
+    private final ScheduledExecutorService clock = DaemonThreads.scheduler("kafka-tools-clock", 1);
     private volatile String brokers = "";
     private volatile ToolInput input = ToolInput.given(List.of());
     private volatile ToolErrors errors = new ToolErrors("");

@@ -13,6 +13,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Report.Judged;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
@@ -86,7 +87,8 @@ public final class Results {
 
     /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
     public Tried unwritable(Paper paper, Tried tried, Throwable failure) {
-        String why = "It was judged, and what was seen could not be written down (" + failure + ").";
+        String why = "It was judged, and what was seen could not be written down (" + failure + "). "
+                + Unexpected.logged(failure);
         return of(paper, new RunResult.Crashed(why), tried.result().again());
     }
 

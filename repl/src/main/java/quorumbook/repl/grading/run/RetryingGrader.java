@@ -1,7 +1,6 @@
 package quorumbook.repl.grading.run;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -14,7 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.JvmShutdown;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 
 /**
@@ -88,12 +89,12 @@ public final class RetryingGrader implements AutoCloseable {
             return task.await(timeout);
         } catch (ExecutionException e) {
             Throwable cause = Cause.of(e);
-            if (cause instanceof Exception) {
-                return new RunResult.Crashed(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+            String reason = reason(paper, cause);
+            if (!(cause instanceof Exception)) {
+                // After an OutOfMemoryError, for example, the runner's state is unknown.
+                discardRunner();
             }
-            // After an OutOfMemoryError, for example, the runner's state is unknown.
-            discardRunner();
-            return new RunResult.Crashed(cause.toString());
+            return new RunResult.Crashed(reason);
         } catch (TimeoutException e) {
             task.thread().interrupt();
             discardRunner();
@@ -103,6 +104,14 @@ public final class RetryingGrader implements AutoCloseable {
             task.thread().join(CLOSE_TIMEOUT.toMillis());
             throw e;
         }
+    }
+
+    private static String reason(Paper paper, Throwable failure) {
+        if (failure instanceof ClusterException) {
+            Unexpected.log("A submission for " + paper.exercise() + " was not judged.", failure);
+            return String.valueOf(failure.getMessage());
+        }
+        return Unexpected.report(failure);
     }
 
     private RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
@@ -117,7 +126,7 @@ public final class RetryingGrader implements AutoCloseable {
     private synchronized Runner runner() {
         if (closed) {
             // Nothing would end a new runner's servers.
-            throw new IllegalStateException("Grading has been ended.");
+            throw new ClusterException("Grading has been ended.");
         }
         if (runner.isEmpty()) {
             runner = Optional.of(runners.get());

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,6 +25,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.ServerLog;
 import quorumbook.lessons.LessonId;
@@ -58,8 +58,7 @@ public final class SubmissionRunner implements Runner {
     private final Clusters clusters;
     private final BiFunction<Station, Screen, Interpreters> interpreters;
     private final Limits limits;
-    private final ScheduledExecutorService clock =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-time-limit"));
+    private final ScheduledExecutorService clock = DaemonThreads.scheduler("quorumbook-time-limit", 1);
     private volatile boolean keepsSpare;
     private volatile String fileName = "";
     private volatile Translator transcriptLanguage = Translator.ENGLISH;
@@ -164,6 +163,7 @@ public final class SubmissionRunner implements Runner {
             // This runtime cannot run this exercise. That is no outage, and must not stop the grading of others.
             throw failure;
         }
+        Unexpected.log("No servers could be started for " + lab.id() + ".", failure);
         // The session adds advice for a learner at the prompt.
         Throwable reason = failure.getCause() instanceof ClusterException cause ? cause : failure;
         return new RunResult.NoServers(String.valueOf(reason.getMessage()));

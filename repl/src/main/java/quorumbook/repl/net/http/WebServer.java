@@ -3,8 +3,11 @@ package quorumbook.repl.net.http;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
 import java.util.function.Consumer;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import quorumbook.labs.io.Unexpected;
 
 /** A running Javalin server with the settings that all of ours share. */
 public final class WebServer implements AutoCloseable {
@@ -27,8 +30,18 @@ public final class WebServer implements AutoCloseable {
             config.jetty.host = "127.0.0.1";
             config.jetty.port = 0;
             config.jetty.threadPool = threads();
+            config.routes.exception(Exception.class, WebServer::failed);
             setUp.accept(config);
         }));
+    }
+
+    /** The client may be on another computer, so it is told neither the exception nor a path. */
+    private static void failed(Exception failure, Context request) {
+        Unexpected.log("An HTTP request failed.", failure);
+        request.status(HttpStatus.INTERNAL_SERVER_ERROR)
+                .contentType("text/plain; charset=utf-8")
+                .result("That went wrong on our side. Please report it, and attach workbook.log from the state folder"
+                        + " of the computer that serves this page.");
     }
 
     private static QueuedThreadPool threads() {

@@ -7,19 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CheckListener;
 import quorumbook.repl.workbook.Workbook;
 
 /** Follows the workbook from attempt to attempt, and runs the pollers of the current one on background threads. */
 final class WorkbookMonitor implements CheckListener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(WorkbookMonitor.class);
     private static final Duration WORKBOOK_GAP = Duration.ofMillis(40);
     private static final Duration FILES_GAP = Duration.ofMillis(80);
     private static final Duration REQUESTS_GAP = Duration.ofMillis(150);
@@ -157,7 +155,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
                     throw e;
                 } catch (Exception e) {
                     // Expected while servers fail. The page shows the last result with its age.
-                    LOG.debug("a poll for the live page failed", e);
+                    Unexpected.logFailedPoll("a poll for the live page failed", e);
                 }
                 onChange.run();
             } while (!stopped.await(pause, TimeUnit.NANOSECONDS));

@@ -194,8 +194,9 @@ class GradingTest {
         assertThat(outcomes(results)).containsExactly(Outcome.UNKNOWN, Outcome.PASS);
         assertThat(results.get(0).blame()).isEqualTo(Blame.INFRASTRUCTURE);
         assertThat(results.get(0).trouble())
-                .contains("It was judged, and what was seen could not be written down "
-                        + "(java.lang.OutOfMemoryError: pretended).");
+                .contains(
+                        "It was judged, and what was seen could not be written down "
+                                + "(java.lang.OutOfMemoryError: pretended). Please report it, and attach the log workbook.log.");
         assertThat(pretended.kept.values()).containsExactlyInAnyOrderElementsOf(results);
     }
 

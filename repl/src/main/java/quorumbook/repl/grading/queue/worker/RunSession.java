@@ -12,6 +12,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.grading.queue.QueueConnection;
 import quorumbook.repl.grading.queue.QueueException;
 import quorumbook.repl.grading.queue.RunTopics;
@@ -57,6 +58,7 @@ final class RunSession implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
+            Unexpected.log("A slot of the worker failed.", e);
             failure.compareAndSet(null, e);
             run.end().countDown();
         }

@@ -1,0 +1,76 @@
+package quorumbook.repl.cli.terminal;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.file.RollingLog;
+
+/** Sends what Quorumbook and its libraries log to {@code workbook.log}, so that it does not reach the terminal. */
+public final class LogSetup {
+    private static final String VARIABLE = "QUORUMBOOK_LOG";
+    private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
+    private static final String SETTING = "org.slf4j.simpleLogger.";
+
+    /** The other libraries stop at {@code info}: below it they log HTTP headers, which hold tokens and passwords. */
+    private static final List<String> DETAILED = List.of("quorumbook", "org.apache.kafka", "org.apache.zookeeper");
+
+    private LogSetup() {}
+
+    /** Empty if the variable has a value that is not a level. */
+    public static Optional<String> level(Map<String, String> environment) {
+        String value = environment.getOrDefault(VARIABLE, "").strip().toLowerCase(Locale.ROOT);
+        return Optional.of(value.isEmpty() ? "warn" : value).filter(LEVELS::contains);
+    }
+
+    public static String notALevel(Map<String, String> environment) {
+        return Texts.of(
+                "{0} is '{1}', which is not a log level. Set it to one of {2}, or unset it.",
+                VARIABLE, environment.get(VARIABLE), LEVELS);
+    }
+
+    /** Must run before the first logger is created. */
+    public static void start(Path folder, String level) {
+        RollingLog log = new RollingLog(folder, RollingLog.MAX_FILE_BYTES);
+        try {
+            Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "Cannot write to " + folder + " (" + e.getMessage() + "). Free some space there, or set "
+                            + "QUORUMBOOK_STATE to a folder that you can write to.",
+                    e);
+        }
+        System.setProperty(Unexpected.LOG_PROPERTY, log.file().toString());
+        // Named, so that slf4j does not open every jar in search of it.
+        System.setProperty("slf4j.provider", "org.slf4j.simple.SimpleServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
+        System.setProperty(
+                SETTING + "defaultLogLevel", LEVELS.get(Math.min(LEVELS.indexOf(level), LEVELS.indexOf("info"))));
+        DETAILED.forEach(name -> System.setProperty(SETTING + "log." + name, level));
+        // slf4j-simple empties a file that it is given. Its only other target is the standard stream that it finds at
+        // its start.
+        System.setProperty(SETTING + "cacheOutputStream", "true");
+        PrintStream standardError = System.err;
+        System.setErr(new PrintStream(log, false, StandardCharsets.UTF_8));
+        try {
+            LoggerFactory.getLogger(LogSetup.class).info("Started on Java {}.", Runtime.version());
+        } finally {
+            System.setErr(standardError);
+        }
+    }
+
+    /** From now on, an exception that ends a background thread is logged, and its message is shown. */
+    public static void reportUncaughtTo(Consumer<String> show) {
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> show.accept(Unexpected.report(failure)));
+    }
+}

@@ -1,0 +1,90 @@
+package quorumbook.repl.file;
+
+import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * A log that several processes append to. Each {@link #flush} appends one entry, which begins with the process id. A full
+ * {@code workbook.log} replaces {@code workbook.1.log}.
+ */
+public final class RollingLog extends OutputStream {
+    public static final int MAX_FILE_BYTES = 5 * 1024 * 1024;
+
+    private static final Object WITHIN_THIS_PROCESS = new Object();
+
+    private final Path folder;
+    private final int maxFileBytes;
+    private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
+
+    public RollingLog(Path folder, int maxFileBytes) {
+        this.folder = folder;
+        this.maxFileBytes = maxFileBytes;
+    }
+
+    public Path file() {
+        return folder.resolve("workbook.log");
+    }
+
+    @Override
+    public void write(int value) {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    /** The end of an entry that would take more than a tenth of the file is cut off. */
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) {
+        if (entry.size() == 0) {
+            entry.writeBytes((ProcessHandle.current().pid() + " ").getBytes(StandardCharsets.UTF_8));
+        }
+        int room = maxFileBytes / 10 - entry.size();
+        if (room >= 0) {
+            entry.write(bytes, offset, Math.min(length, room));
+            if (length > room) {
+                entry.write('\n');
+            }
+        }
+    }
+
+    @Override
+    public synchronized void flush() throws IOException {
+        byte[] bytes = entry.toByteArray();
+        entry.reset();
+        try {
+            rollIfFull(bytes.length);
+        } finally {
+            // It is opened each time, because another process may have renamed it. An interrupt would close a channel.
+            try (OutputStream out = new FileOutputStream(file().toFile(), true)) {
+                out.write(bytes);
+            }
+        }
+    }
+
+    /** Never waits: a process that holds the lock is renaming the file already. */
+    private void rollIfFull(int needed) throws IOException {
+        if (hasRoomFor(needed)) {
+            return;
+        }
+        synchronized (WITHIN_THIS_PROCESS) {
+            try (FileChannel channel = FileChannel.open(
+                            folder.resolve("workbook.log.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock lock = channel.tryLock()) {
+                if (lock != null && !hasRoomFor(needed)) {
+                    Files.move(file(), folder.resolve("workbook.1.log"), StandardCopyOption.ATOMIC_MOVE);
+                }
+            }
+        }
+    }
+
+    private boolean hasRoomFor(int bytes) {
+        return file().toFile().length() + bytes <= maxFileBytes;
+    }
+}
