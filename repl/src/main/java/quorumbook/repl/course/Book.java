@@ -1,6 +1,7 @@
 package quorumbook.repl.course;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -91,6 +92,14 @@ public final class Book {
 
     public Optional<CourseFolder> course() {
         return course;
+    }
+
+    public List<CommonQuestions.Entry> commonQuestions() {
+        try {
+            return CommonQuestions.in(home);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public Syllabus syllabus() {

@@ -20,13 +20,7 @@ import quorumbook.repl.site.data.ExampleOutputs;
  * @param run the address of the page with the recorded run
  */
 public record LessonPage(
-        Location location,
-        LessonId id,
-        String title,
-        List<Part> parts,
-        List<String> headings,
-        Optional<String> run,
-        List<Quiz> questions) {
+        Location location, LessonId id, String title, List<Part> parts, Optional<String> run, List<Quiz> questions) {
 
     /** A piece of the lesson, in reading order. */
     public sealed interface Part {}
@@ -77,10 +71,9 @@ public record LessonPage(
                 }
             }
         }
-        List<String> headings = markdown.headings();
         List<Quiz> questions =
                 lesson.questions().stream().map(each -> quiz(each, markdown)).toList();
-        return new LessonPage(location, lesson.id(), lesson.title(), parts, headings, run, questions);
+        return new LessonPage(location, lesson.id(), lesson.title(), parts, run, questions);
     }
 
     private static CheckHints hints(Block.CheckHints hints, List<Check> checks, Markdown markdown) {

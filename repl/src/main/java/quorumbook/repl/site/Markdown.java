@@ -1,6 +1,5 @@
 package quorumbook.repl.site;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.NodeRenderer;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.commonmark.renderer.html.HtmlWriter;
-import org.commonmark.renderer.text.TextContentRenderer;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.look.Ink;
 import quorumbook.repl.page.look.Lexer;
@@ -34,13 +32,11 @@ import quorumbook.repl.page.timeline.Markup;
 final class Markdown {
     private static final List<Extension> TABLES = List.of(TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
-    private static final TextContentRenderer TEXT =
-            TextContentRenderer.builder().extensions(TABLES).build();
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
     private final Location location;
     private final String track;
-    private final List<String> headings = new ArrayList<>();
+    private int sections;
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(TABLES)
             .escapeHtml(true)
@@ -49,8 +45,7 @@ final class Markdown {
             .nodeRendererFactory(context -> new CodeRenderer(context.getWriter()))
             .attributeProviderFactory(context -> (node, tag, attributes) -> {
                 if (beginsSection(node)) {
-                    headings.add(TEXT.render(node).strip());
-                    attributes.put("id", sectionId(headings.size()));
+                    attributes.put("id", "section-" + ++sections);
                 } else if (node instanceof Link) {
                     attributes.put("rel", "noreferrer");
                 }
@@ -61,16 +56,6 @@ final class Markdown {
     Markdown(Location location, String track) {
         this.location = location;
         this.track = track;
-    }
-
-    /** The same in every language. Sections are counted from 1. */
-    static String sectionId(int number) {
-        return "section-" + number;
-    }
-
-    /** Of the second level, in all that has been rendered. */
-    List<String> headings() {
-        return List.copyOf(headings);
     }
 
     String html(String markdown) {
@@ -94,25 +79,6 @@ final class Markdown {
     /** One paragraph, without an element around it. */
     String inline(String markdown) {
         return html(markdown).replace("<p>", "").replace("</p>", "").strip();
-    }
-
-    static String text(String markdown) {
-        return String.join(" ", textsAroundHeadings(markdown));
-    }
-
-    /** The plain text before the first section, and that of each section without its heading. */
-    static List<String> textsAroundHeadings(String markdown) {
-        List<StringBuilder> texts = new ArrayList<>(List.of(new StringBuilder()));
-        for (Node node = PARSER.parse(markdown).getFirstChild(); node != null; node = node.getNext()) {
-            if (beginsSection(node)) {
-                texts.add(new StringBuilder());
-            } else {
-                texts.get(texts.size() - 1).append(TEXT.render(node)).append(' ');
-            }
-        }
-        return texts.stream()
-                .map(text -> text.toString().replaceAll("\\s+", " ").strip())
-                .toList();
     }
 
     private static boolean beginsSection(Node node) {

@@ -13,16 +13,8 @@ public record ReferencePage(Location location, List<Entry> entries) {
     /**
      * @param group the entries of a group are consecutive
      * @param titleHtml and {@code html} are already escaped
-     * @param title and {@code text} are for the search
      */
-    public record Entry(
-            String group,
-            String id,
-            String title,
-            String titleHtml,
-            String text,
-            String html,
-            List<LessonId> lessons) {}
+    public record Entry(String group, String id, String titleHtml, String html, List<LessonId> lessons) {}
 
     static ReferencePage questions(Location location, List<CommonQuestions.Entry> questions) {
         ReferencePage page = new ReferencePage(location, new ArrayList<>());
@@ -63,13 +55,7 @@ public record ReferencePage(Location location, List<Entry> entries) {
         if (!present.isEmpty()) {
             Markdown markdown = new Markdown(location, present.get(0).track());
             entries.add(new Entry(
-                    group,
-                    "entry-" + (entries.size() + 1),
-                    Markdown.text(title),
-                    markdown.inline(title),
-                    Markdown.text(text),
-                    markdown.inline(text),
-                    present));
+                    group, "entry-" + (entries.size() + 1), markdown.inline(title), markdown.inline(text), present));
         }
     }
 

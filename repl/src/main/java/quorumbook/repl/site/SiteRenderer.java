@@ -21,7 +21,9 @@ import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.site.data.ExampleOutputs;
 import quorumbook.repl.site.data.FailureExample;
 import quorumbook.repl.site.data.LessonData;
+import quorumbook.repl.workbook.search.SearchIndex;
 import quorumbook.repl.workbook.web.RecordedRun;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Renders every file of a site in memory. */
 public final class SiteRenderer {
@@ -65,20 +67,19 @@ public final class SiteRenderer {
     }
 
     private void addPages(List<CommonQuestions.Entry> commonQuestions) {
-        SearchIndex index = new SearchIndex();
-        site.lessons().forEach(lesson -> addLesson(lesson, index));
+        site.lessons().forEach(this::addLesson);
         ReferencePage questions = ReferencePage.questions(at("questions.html"), commonQuestions);
         ReferencePage glossary = ReferencePage.glossary(at("glossary.html"));
-        index.add(questions);
-        index.add(glossary);
         add(questions.location(), "questions", questions);
         add(glossary.location(), "glossary", glossary);
         add(at("search.html"), "search", at("search.html"));
         add(at("index.html"), "front", frontPage(at("index.html")));
-        files.put(at("search-index.js").file(), index.script());
+        // A script and not JSON, because a page at file:// cannot fetch.
+        String index = JsonMapper.shared().writeValueAsString(SearchIndex.of(site.book(), Translator.current()));
+        files.put(at("search-index.js").file(), "globalThis.searchIndex = " + index + ";\n");
     }
 
-    private void addLesson(Lesson english, SearchIndex index) {
+    private void addLesson(Lesson english) {
         ExampleOutputs outputs = site.outputsOf(english.id());
         Lesson lesson = Translator.current().lesson(english).filledWith(outputs.values());
         Location location = at(Location.pathOf(lesson.id()));
@@ -91,7 +92,6 @@ public final class SiteRenderer {
         LessonPage page =
                 LessonPage.of(location, lesson, outputs.examples(), run.map(any -> location.to(ofRun.path())));
         add(location, "lesson", page);
-        index.add(lesson, page);
     }
 
     private FrontPage frontPage(Location location) {

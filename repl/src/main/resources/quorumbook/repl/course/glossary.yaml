@@ -1,6 +1,7 @@
 # The exceptions and settings that /search explains. Defaults are those of ZooKeeper 3.9 and Kafka 4.3.
 #   terms:    the names that find the entry; the first is the one that the prompt offers
-#   messages: parts of error messages that mean the same, where a tool prints no exception's name
+#   messages: parts of error messages that mean the same, where a tool prints no exception's name. The error codes of
+#             Kafka's exceptions, and their standard messages, are known without being listed.
 #   lesson:   where the subject is taught
 #   text:     one paragraph of Markdown; its translations are in messages/glossary.po
 
@@ -70,7 +71,7 @@
     word after the data is read as an ACL, so put data that has spaces in quotes.
 
 - terms: [jute.maxbuffer]
-  messages: ["Len error", "Unreasonable length"]
+  messages: ["Len error", "Unreasonable length", "Packet len"]
   lesson: zookeeper/size-limit
   text: >-
     The largest request or reply, 1048575 bytes by default. It is a system property of both servers and clients. A
@@ -132,6 +133,39 @@
   text: >-
     The group is assigning its partitions again, so the commit was not made. Call `poll` to finish the rebalance, and
     then commit only for the partitions that you still own.
+
+- terms: [UnknownMemberIdException, IllegalGenerationException]
+  lesson: kafka/rebalances
+  text: >-
+    The group has gone on without this consumer: the coordinator has removed the member, or has completed a later
+    rebalance. The consumer joins again at its next `poll`. If this repeats, look for long pauses between polls, or for
+    missed heartbeats.
+
+- terms: [FencedInstanceIdException, group.instance.id]
+  lesson: kafka/rebalances
+  text: >-
+    A consumer with a `group.instance.id` is a static member, and keeps its partitions over a restart that is shorter
+    than its session timeout. If two running consumers have the same id, one of them fails. Give each instance its own.
+
+- terms: [CoordinatorNotAvailableException, NotCoordinatorException, CoordinatorLoadInProgressException]
+  lesson: kafka/consumer-groups
+  text: >-
+    The broker that coordinates the group or the transaction has changed, or is not ready yet. Clients look it up again
+    and retry. If it lasts, check that `__consumer_offsets` exists and that all its partitions have a leader. It cannot
+    be created with fewer brokers than `offsets.topic.replication.factor`.
+
+- terms: [FencedLeaderEpochException, UnknownLeaderEpochException]
+  lesson: kafka/high-watermark
+  text: >-
+    The request's leader epoch is older (fenced) or newer (unknown) than the broker's, so one of the two has not yet
+    heard of the latest election. Clients and followers retry, and it normally ends within moments.
+
+- terms: [OutOfOrderSequenceException]
+  lesson: kafka/idempotence
+  text: >-
+    An idempotent producer numbers its batches, and the broker got another number than the next one. The producer
+    retries if an earlier batch has merely failed. If your program sees the exception, the broker may have lost records
+    that it had acknowledged, for example in an unclean election.
 
 - terms: [session.timeout.ms, heartbeat.interval.ms]
   lesson: kafka/consumer-groups
@@ -279,7 +313,9 @@
   text: >-
     Whether a replica that is not in sync may become the leader when no safe one is running. With the default, `false`,
     the partition stays offline until a safe one returns. With `true`, it comes back sooner and can lose acknowledged
-    records.
+    records. Even with `false`, a cluster with eligible leader replicas (ELR, the default for new clusters since Kafka
+    4.1) elects the last known leader once the ISR and the ELR are both empty, as after a crash of all replicas. That
+    can lose records too.
 
 - terms: [advertised.listeners, listeners, bootstrap.servers]
   messages: ["Broker may not be available", "Node may not be available", "No resolvable bootstrap urls"]

@@ -15,10 +15,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.timeline.Browser;
+import quorumbook.repl.workbook.search.LessonSearch;
+import quorumbook.repl.workbook.search.SearchIndex;
+import quorumbook.repl.workbook.search.SearchQueries;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The built-in course's site in Chromium, from {@code file://}. */
 class SiteIT {
@@ -73,7 +79,9 @@ class SiteIT {
             targets.add(root + page);
             each("[id]", "each.id").forEach(id -> targets.add(root + page + "#" + id));
             if (page.endsWith("search.html")) {
-                browser.value("searchIndex.map(each => new URL(each.address, location).href)")
+                browser.value(
+                                "searchIndex.lessons.flatMap(lesson => lesson.passages.map(each => new URL("
+                                        + "`lessons/${lesson.id}.html${each.section ? '#section-' + each.section : ''}`, location).href))")
                         .forEach(address -> links.add(address.asString()));
             }
         }
@@ -116,21 +124,49 @@ class SiteIT {
         assertThat(texts(".replica small")).hasSize(3).isNotEqualTo(behind);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void searchGivesTheResultsOfThePrompt(String language) throws InterruptedException {
+        Book book = Book.in(Places.ofThisUser().home()).withLanguage(language);
+        LessonSearch prompt = new LessonSearch(SearchIndex.of(book, book.translator()));
+        open(language.equals("en") ? "search.html" : "zh/search.html", DESKTOP);
+
+        for (String query : SearchQueries.of(book)) {
+            LessonSearch.Results expected = prompt.find(query);
+            browser.value("query.value = %s; query.dispatchEvent(new Event('input'))"
+                    .formatted(JsonMapper.shared().writeValueAsString(query)));
+
+            assertThat(texts("#results .entry > strong"))
+                    .as(query)
+                    .isEqualTo(expected.entries().stream()
+                            .map(entry -> String.join(", ", entry.terms()))
+                            .toList());
+            assertThat(each("#results > li > a", "each.getAttribute('href')"))
+                    .as(query)
+                    .isEqualTo(expected.hits().stream()
+                            .map(hit -> Location.pathOf(hit.lesson())
+                                    + (hit.passage().section() == 0
+                                            ? ""
+                                            : "#section-" + hit.passage().section()))
+                            .toList());
+        }
+    }
+
     @Test
-    void searchFindsEnglishAndChineseWords() throws InterruptedException {
-        open("search.html?q=herd+effect", DESKTOP);
-        assertThat(each("#results a", "each.href")).contains(root + "lessons/zookeeper/lock.html");
-
-        // "High watermark", which a lesson has in the middle of sentences without spaces.
-        open("zh/search.html?q=%E9%AB%98%E6%B0%B4%E4%BD%8D", DESKTOP);
-        assertThat(each("#results a", "each.href")).contains(root + "zh/lessons/kafka/high-watermark.html");
-
-        // "Why does a session expire", which occurs nowhere as a whole.
-        open("zh/search.html?q=%E4%BC%9A%E8%AF%9D%E4%B8%BA%E4%BB%80%E4%B9%88%E8%BF%87%E6%9C%9F", DESKTOP);
-        assertThat(each("#results a", "each.href")).anyMatch(link -> link.contains("zookeeper/sessions.html"));
-
+    void theResultsAreThereAfterGoingBack() throws InterruptedException {
         open("search.html?q=%3Cqqq+zzz%3D%28%3E", DESKTOP);
         assertThat(texts("#count")).singleElement().asString().startsWith("Nothing was found");
+        browser.value("query.select()");
+        browser.ask("Input.insertText", Map.of("text", "acks"));
+        List<String> results = texts("#results > li");
+        open("lessons/kafka/acks.html", DESKTOP);
+
+        browser.value("history.back()");
+
+        assertThat(results).isNotEmpty();
+        assertThat(Eventually.holds(
+                        Duration.ofSeconds(30), () -> texts("#results > li").equals(results)))
+                .isTrue();
     }
 
     @Test

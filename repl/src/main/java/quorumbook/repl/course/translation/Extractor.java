@@ -176,6 +176,12 @@ public final class Extractor {
                 Glossary.entries().stream()
                         .map(entry -> new SourceText(entry.english(), false, String.join(", ", entry.terms())))
                         .toList());
+        add(
+                "messages/glossary",
+                Glossary.subjects().stream()
+                        .map(subject -> new SourceText(
+                                subject.source(), false, "only the words, with commas, as many as are in use"))
+                        .toList());
     }
 
     private void addAreas(Path home) throws IOException {

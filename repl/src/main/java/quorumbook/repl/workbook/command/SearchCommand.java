@@ -11,8 +11,9 @@ import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
-import quorumbook.repl.workbook.LessonSearch;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.search.LessonSearch;
+import quorumbook.repl.workbook.search.SearchIndex;
 
 /** Explains a common exception or setting, and lists the lessons that contain some words, each with the command that opens the place. */
 final class SearchCommand implements CommandHandler<Workbook> {
@@ -27,9 +28,10 @@ final class SearchCommand implements CommandHandler<Workbook> {
         if (words.isEmpty()) {
             return Reply.refused("Name what to look for, as in /search session timeout");
         }
-        List<LessonSearch.Hit> hits = LessonSearch.find(workbook.book(), words.all());
-        List<Glossary.Entry> entries =
-                Glossary.search(words.text()).stream().limit(2).toList();
+        LessonSearch.Results results =
+                new LessonSearch(SearchIndex.of(workbook.book(), Translator.current())).find(words.text());
+        List<LessonSearch.Hit> hits = results.hits();
+        List<Glossary.Entry> entries = results.entries();
         if (hits.isEmpty() && entries.isEmpty()) {
             return Reply.done(Page.of(
                     Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", words.text()))));
@@ -39,16 +41,14 @@ final class SearchCommand implements CommandHandler<Workbook> {
         entries.forEach(entry -> explain(entry, workbook.book(), page));
         int excerpts = WITH_EXCERPT - EXPLANATION_SIZE * entries.size();
         for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), excerpts))) {
-            String command = "/goto " + syllabus.shortName(hit.lesson().id()) + " " + hit.part();
-            page.indented(
-                            2,
-                            Span.code(command),
-                            Span.strong(Message.of("  {0}", hit.lesson().title())))
+            String command = "/goto " + syllabus.shortName(hit.lesson()) + " "
+                    + hit.passage().part();
+            page.indented(2, Span.code(command), Span.strong(Message.of("  {0}", hit.title())))
                     .indented(2, Span.plain(Message.of("  {0}", hit.excerpt())));
         }
         List<String> others = hits.stream()
                 .skip(excerpts)
-                .map(hit -> syllabus.shortName(hit.lesson().id()))
+                .map(hit -> syllabus.shortName(hit.lesson()))
                 .toList();
         if (!others.isEmpty()) {
             page.line(Span.faint(Message.of("These lessons match too: {0}.", others)));

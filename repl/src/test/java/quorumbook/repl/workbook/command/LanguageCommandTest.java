@@ -11,7 +11,8 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Conversation.Turn;
-import quorumbook.repl.workbook.LessonSearch;
+import quorumbook.repl.workbook.search.LessonSearch;
+import quorumbook.repl.workbook.search.SearchIndex;
 
 @Isolated("the prompt's language is that of all threads")
 class LanguageCommandTest extends AtThePrompt {
@@ -42,8 +43,10 @@ class LanguageCommandTest extends AtThePrompt {
         new Translator("zh", Map.of(title, "一棵树"), Map.of()).select();
 
         for (String words : List.of("棵树", title)) {
-            assertThat(LessonSearch.find(workbook.book(), List.of(words)))
-                    .map(hit -> hit.lesson().id())
+            assertThat(new LessonSearch(SearchIndex.of(workbook.book(), Translator.current()))
+                            .find(words)
+                            .hits())
+                    .map(LessonSearch.Hit::lesson)
                     .contains(tree);
         }
     }

@@ -1,0 +1,138 @@
+package quorumbook.repl.workbook.search;
+
+import static java.util.stream.Collectors.joining;
+
+import java.text.Normalizer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Glossary;
+import quorumbook.repl.page.look.Columns;
+
+/** Finds the glossary's entries and ranks the lessons for a query. */
+public final class LessonSearch {
+    private static final int MAX_ENTRIES = 2;
+    private static final int EXCERPT_LENGTH = 125;
+    private static final int EXCERPT_LEAD = 50;
+
+    private static final int EXPLAINS_THE_ERROR = 300;
+    private static final int TEACHES_A_TERM = 120;
+    private static final int HAS_THE_PHRASE = 30;
+    private static final int TERM_IN_TITLE = 20;
+    private static final int ALL_TERMS_IN_A_PASSAGE = 3;
+    private static final int MAX_PASSAGES = 10;
+
+    public record Results(List<Glossary.Entry> entries, List<Hit> hits) {}
+
+    /** @param passage the first one with the most terms */
+    public record Hit(LessonId lesson, String title, SearchIndex.Passage passage, String excerpt) {}
+
+    /** A lesson with its normalized texts. */
+    private record Text(SearchIndex.Document lesson, String names, List<String> passages) {
+        boolean has(Term term) {
+            return term.lessons().contains(lesson.id())
+                    || term.isIn(names)
+                    || passages.stream().anyMatch(term::isIn);
+        }
+    }
+
+    private record Match(Text text, long terms, int score) {}
+
+    private final List<Text> texts;
+    private final QueryParser parser;
+
+    public LessonSearch(SearchIndex index) {
+        texts = index.lessons().stream()
+                .map(lesson -> new Text(
+                        lesson,
+                        Term.normalized(lesson.names()),
+                        lesson.passages().stream()
+                                .map(passage -> Term.normalized(passage.text()))
+                                .toList()))
+                .toList();
+        parser = new QueryParser(
+                index.subjects(),
+                texts.stream()
+                        .map(text -> text.names() + "\n" + String.join("\n", text.passages()))
+                        .collect(joining("\n")));
+    }
+
+    /** The lessons with all the terms, best first. If nothing else is found, those with the most terms, and more than half. */
+    public Results find(String typed) {
+        // A Chinese input method types full-width letters and punctuation.
+        String query = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip();
+        List<Glossary.Entry> entries =
+                Glossary.search(query).stream().limit(MAX_ENTRIES).toList();
+        List<Term> terms = parser.terms(query);
+        String phrase = Term.normalized(query).strip();
+        List<Match> matches = texts.stream()
+                .map(text ->
+                        new Match(text, terms.stream().filter(text::has).count(), score(text, terms, phrase, entries)))
+                .toList();
+        long needed = entries.isEmpty()
+                ? matches.stream().mapToLong(Match::terms).max().orElse(0)
+                : terms.size();
+        return new Results(
+                entries,
+                matches.stream()
+                        .filter(match -> match.terms() == needed && 2 * needed > terms.size())
+                        .sorted(Comparator.comparingInt(Match::score).reversed())
+                        .map(match -> hit(match.text(), terms))
+                        .toList());
+    }
+
+    private static int score(Text text, List<Term> terms, String phrase, List<Glossary.Entry> entries) {
+        String id = text.lesson().id();
+        int score = entries.stream().anyMatch(entry -> entry.lesson().toString().equals(id)) ? EXPLAINS_THE_ERROR : 0;
+        for (Term term : terms) {
+            score += term.lessons().contains(id)
+                    ? TEACHES_A_TERM / (1 + term.lessons().indexOf(id))
+                    : 0;
+            score += term.isIn(text.names()) ? TERM_IN_TITLE : 0;
+            score += (int) text.passages().stream()
+                    .filter(term::isIn)
+                    .limit(MAX_PASSAGES)
+                    .count();
+        }
+        score += text.names().contains(phrase) ? HAS_THE_PHRASE : 0;
+        score += text.passages().stream().anyMatch(passage -> passage.contains(phrase)) ? HAS_THE_PHRASE : 0;
+        long complete = text.passages().stream()
+                .filter(passage -> count(terms, passage) == terms.size())
+                .limit(MAX_PASSAGES)
+                .count();
+        return score + ALL_TERMS_IN_A_PASSAGE * (int) complete;
+    }
+
+    private static long count(List<Term> terms, String passage) {
+        return terms.stream().filter(term -> term.isIn(passage)).count();
+    }
+
+    private static Hit hit(Text text, List<Term> terms) {
+        SearchIndex.Document lesson = text.lesson();
+        SearchIndex.Passage best = IntStream.range(0, text.passages().size())
+                .boxed()
+                .max(Comparator.comparingLong(
+                        index -> count(terms, text.passages().get(index))))
+                .map(lesson.passages()::get)
+                .orElse(new SearchIndex.Passage(1, 0, ""));
+        return new Hit(LessonId.of(lesson.id()), lesson.title(), best, excerpt(best.text(), terms));
+    }
+
+    /** Whole words around the first match. */
+    private static String excerpt(String text, List<Term> terms) {
+        int match = terms.stream()
+                .mapToInt(term -> term.indexIn(Term.normalized(text)))
+                .filter(index -> index >= 0 && index < text.length())
+                .min()
+                .orElse(0);
+        if (text.codePoints().anyMatch(Character::isIdeographic)) {
+            // Such text has few spaces, and its characters take two columns.
+            int start = Math.max(0, match - EXCERPT_LEAD / 2);
+            return (start > 0 ? "… " : "") + Columns.cut(text.substring(start), EXCERPT_LENGTH, " …");
+        }
+        int from = text.lastIndexOf(' ', match - EXCERPT_LEAD) + 1;
+        int to = text.indexOf(' ', from + EXCERPT_LENGTH);
+        return (from > 0 ? "… " : "") + (to < 0 ? text.substring(from) : text.substring(from, to) + " …");
+    }
+}

@@ -1,0 +1,100 @@
+package quorumbook.repl.workbook.search;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Splits a query into terms. The names of subjects and the lessons' own text serve as the dictionary for Chinese. */
+final class QueryParser {
+    private static final Pattern ERROR = Pattern.compile("[A-Z]\\w*Exception|[A-Z]+(?:_[A-Z]+)+");
+    private static final String WORD = "[a-z0-9_]+(?:[.$-][a-z0-9_]+){0,20}";
+
+    /** A pasted stack trace has hundreds. */
+    private static final int MAX_TERMS = 20;
+
+    private final Map<String, SearchIndex.Subject> subjects = new HashMap<>();
+    private final Pattern tokens;
+    private final String allText;
+
+    /** @param allText normalized */
+    QueryParser(List<SearchIndex.Subject> known, String allText) {
+        this.allText = allText;
+        known.forEach(subject -> subject.names().forEach(name -> subjects.putIfAbsent(name.replace(" ", ""), subject)));
+        String names = known.stream()
+                .flatMap(subject -> subject.names().stream())
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(name -> name.replace(" ", "[ -]?") + (name.matches(".*[a-z]") ? ending(name) : ""))
+                .collect(joining("|"));
+        tokens = Pattern.compile("(%1$s)|(%2$s)|(?:(?!%1$s)[^\\P{L}a-z]){1,40}".formatted(names, WORD));
+    }
+
+    /** A name may be in the plural, but not the start of a longer word or of a setting. */
+    private static String ending(String name) {
+        return (name.length() > 4 ? "(?:e?s)?" : "") + "(?![.$-]?[a-z0-9_])";
+    }
+
+    List<Term> terms(String query) {
+        // The rest of a pasted error line is particular to the learner's program.
+        List<Term> errors = ERROR.matcher(query)
+                .results()
+                .flatMap(error -> word(error.group().toLowerCase(Locale.ROOT)))
+                .filter(term -> term.isIn(allText))
+                .toList();
+        Stream<Term> terms = errors.isEmpty()
+                ? tokens.matcher(query.toLowerCase(Locale.ROOT)).results().flatMap(this::token)
+                : errors.stream();
+        return terms.distinct().limit(MAX_TERMS).toList();
+    }
+
+    private Stream<Term> token(MatchResult token) {
+        if (token.group(1) == null) {
+            return token.group(2) == null ? unspaced(token.group()) : word(token.group());
+        }
+        String name = token.group().replaceAll("[ -]", "");
+        return Stream.of(name, name.replaceFirst("s$", ""), name.replaceFirst("es$", ""))
+                .flatMap(each -> Stream.ofNullable(subjects.get(each)))
+                .limit(1)
+                .filter(subject -> !subject.ignored())
+                .map(subject -> new Term(subject.names(), subject.lessons()));
+    }
+
+    private Stream<Term> word(String word) {
+        String name = Term.normalized(word.endsWith("exception") ? word.replaceFirst(".*[.$]", "") : word)
+                .strip();
+        if (name.isEmpty()) {
+            return Stream.empty();
+        }
+        String stem = name.replaceFirst("(?<=[a-z]{4})(?:ing|ed|es|s)$", "");
+        Term whole = new Term(stem, stem.replace(" ", ""));
+        if (whole.isIn(allText)) {
+            return Stream.of(whole);
+        }
+        // A lesson may name only the error code, such as NoNode for NoNodeException.
+        return word.contains("-")
+                ? Stream.of(word.split("-")).flatMap(this::word)
+                : Stream.of(new Term(stem.replaceFirst("(?<=[a-z])exception$", "")));
+    }
+
+    /** The longest pieces that the lessons contain. A single character among others says too little. */
+    private Stream<Term> unspaced(String text) {
+        List<Term> pieces = new ArrayList<>();
+        int start = 0;
+        for (int end = 1; end <= text.length(); end++) {
+            if (end == text.length() || !allText.contains(text.substring(start, end + 1))) {
+                if (end - start > 1) {
+                    pieces.add(new Term(text.substring(start, end)));
+                }
+                start = end;
+            }
+        }
+        return pieces.isEmpty() ? Stream.of(new Term(text)) : pieces.stream();
+    }
+}

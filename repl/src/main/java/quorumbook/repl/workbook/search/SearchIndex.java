@@ -1,0 +1,138 @@
+package quorumbook.repl.workbook.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.commonmark.ext.gfm.tables.TableCell;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Node;
+import org.commonmark.node.Paragraph;
+import org.commonmark.node.SoftLineBreak;
+import org.commonmark.node.Text;
+import org.commonmark.parser.Parser;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.course.CommonQuestions;
+import quorumbook.repl.course.Glossary;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.workbook.Step;
+
+/** All that can be found in one language. Hints and quiz questions are left out, so that a result gives nothing away. */
+public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<Entry> entries) {
+    private static final Parser PARSER =
+            Parser.builder().extensions(List.of(TablesExtension.create())).build();
+
+    /**
+     * @param names the id and the titles
+     * @param passages the translated ones and then the English ones, because a learner may know only the English term
+     */
+    public record Document(String id, String title, String names, List<Passage> passages) {}
+
+    /**
+     * A paragraph, heading, list, table or example as plain text.
+     *
+     * @param part where the prompt shows it, counted from 1
+     * @param section the number of second-level headings up to it
+     */
+    public record Passage(int part, int section, String text) {}
+
+    /** @param names normalized */
+    public record Subject(List<String> names, List<String> lessons, boolean ignored) {}
+
+    /** An entry of the {@link Glossary}, for the browser. */
+    public record Entry(List<String> terms, List<String> keys, List<String> messages, String text, String lesson) {}
+
+    public static SearchIndex of(Book book, Translator language) {
+        List<CommonQuestions.Entry> questions = book.commonQuestions();
+        return new SearchIndex(
+                book.syllabus().lessons().stream()
+                        .map(id -> document(book.lesson(id), questions, language))
+                        .toList(),
+                Glossary.subjects().stream()
+                        .map(each -> new Subject(
+                                each.names(language).stream()
+                                        .map(Term::normalized)
+                                        .filter(name -> !name.isBlank())
+                                        .toList(),
+                                each.lessons().stream().map(LessonId::toString).toList(),
+                                each.isIgnored()))
+                        .toList(),
+                Glossary.entries().stream()
+                        .map(each -> new Entry(
+                                each.terms(),
+                                each.keys(),
+                                each.messages(),
+                                each.text(language),
+                                each.lesson().toString()))
+                        .toList());
+    }
+
+    private static Document document(Lesson english, List<CommonQuestions.Entry> questions, Translator language) {
+        Lesson translated = language.lesson(english);
+        Stream<Passage> answered = questions.stream()
+                .filter(question -> question.lessons().contains(english.id()))
+                .flatMap(question -> Stream.of(language.lookUp(question.english()), question.english()))
+                .map(question -> new Passage(1, 0, plain(question.replace("`", ""))));
+        return new Document(
+                english.id().toString(),
+                translated.title(),
+                english.id() + " " + translated.title() + " " + english.title(),
+                Stream.of(passages(translated).stream(), answered, passages(english).stream())
+                        .flatMap(each -> each)
+                        .distinct()
+                        .toList());
+    }
+
+    private static List<Passage> passages(Lesson lesson) {
+        List<Passage> passages = new ArrayList<>();
+        int part = 0;
+        int section = 0;
+        for (Step step : Step.of(lesson)) {
+            part++;
+            for (Block block : step.blocks()) {
+                if (block instanceof Block.Run run) {
+                    passages.add(new Passage(part, section, plain(run.source())));
+                }
+                for (Node node = PARSER.parse(markdown(block)).getFirstChild(); node != null; node = node.getNext()) {
+                    section += node instanceof Heading heading && heading.getLevel() == 2 ? 1 : 0;
+                    passages.add(new Passage(part, section, plain(text(node))));
+                }
+            }
+        }
+        return passages;
+    }
+
+    private static String markdown(Block block) {
+        if (block instanceof Block.Predict predict) {
+            return predict.question();
+        }
+        return block instanceof Block.Prose prose ? prose.markdown() : "";
+    }
+
+    /** The library's text renderer would put code in quotation marks. */
+    private static String text(Node node) {
+        if (node instanceof Text text) {
+            return text.getLiteral();
+        } else if (node instanceof Code code) {
+            return code.getLiteral();
+        } else if (node instanceof FencedCodeBlock code) {
+            return code.getLiteral();
+        }
+        StringBuilder text = new StringBuilder();
+        for (Node child = node.getFirstChild(); child != null; child = child.getNext()) {
+            text.append(text(child));
+        }
+        boolean isSeparate = node instanceof SoftLineBreak || node instanceof Paragraph || node instanceof TableCell;
+        return text + (isSeparate ? " " : "");
+    }
+
+    /** The values of an attempt differ between readers. */
+    private static String plain(String text) {
+        return text.replaceAll("\\$\\{[\\w.-]+}", "…").replaceAll("\\s+", " ").strip();
+    }
+}

@@ -1,0 +1,44 @@
+package quorumbook.repl.workbook.search;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * One thing that a query asks for.
+ *
+ * @param spellings normalized; a text has the term if it has one of them
+ * @param lessons the ids of those that teach it, best first
+ */
+record Term(List<String> spellings, List<String> lessons) {
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
+
+    Term(String... spellings) {
+        this(List.of(spellings), List.of());
+    }
+
+    /** In lower case, with a space for each punctuation mark, so that "exactly-once" equals "Exactly once". */
+    static String normalized(String text) {
+        return PUNCTUATION.matcher(text.toLowerCase(Locale.ROOT)).replaceAll(" ");
+    }
+
+    boolean isIn(String normalized) {
+        return indexIn(normalized) >= 0;
+    }
+
+    /** Latin letters match at the start of a word only: "lock" is in "locks", but not in "block". */
+    int indexIn(String normalized) {
+        for (String spelling : spellings) {
+            for (int at = normalized.indexOf(spelling); at >= 0; at = normalized.indexOf(spelling, at + 1)) {
+                if (at == 0 || !isLatin(spelling.charAt(0)) || !isLatin(normalized.charAt(at - 1))) {
+                    return at;
+                }
+            }
+        }
+        return -1;
+    }
+
+    private static boolean isLatin(char letter) {
+        return letter >= 'a' && letter <= 'z';
+    }
+}
