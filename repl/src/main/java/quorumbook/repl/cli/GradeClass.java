@@ -51,7 +51,7 @@ record GradeClass(
         return new GradeClass(people, exercises, term, HandIns.in(out, deadlines), overrides, remarks);
     }
 
-    /** If {@code --term} was forgotten, nobody gets a receipt for each exercise of the course that was never assigned. */
+    /** If {@code --term} was forgotten, nobody gets a 0 for each exercise of the course that was never assigned. */
     List<LessonId> toGrade(List<LessonId> wanted, List<Intake> intakes, Path out) throws IOException {
         if (!handIns.hasLostItsTerm() || !exercises.isEmpty()) {
             return wanted;

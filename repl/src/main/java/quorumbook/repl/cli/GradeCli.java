@@ -25,6 +25,7 @@ import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.intake.Earlier;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
@@ -151,7 +152,8 @@ final class GradeCli implements Callable<Integer> {
     public Integer call() throws Exception {
         Quorumbook.course(spec).ifPresent(this::requireApartFromSubmissions);
         FormatOption.Chosen written = formats.chosen(spec);
-        Plan plan = plan(Quorumbook.book(spec));
+        ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
+        Plan plan = StepProgress.during(screen, "reading the submissions", step -> plan(Quorumbook.book(spec)));
         Intakes intakes = plan.input().intakes();
         written.requireIds(
                 plan.roster(), intakes.learners().stream().map(Intake::identity).toList(), spec);
@@ -160,8 +162,10 @@ final class GradeCli implements Callable<Integer> {
             throw Usage.wrong(spec, "--jobs and --time take numbers from 1 on.");
         }
         // Opening the store writes to it, so the teacher's files are checked first.
-        List<String> problems = group(plan, Store.learners(out)).fileRemarks();
-        ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
+        List<String> problems = StepProgress.during(
+                screen,
+                "finding the students",
+                step -> group(plan, Store.learners(out)).fileRemarks());
         Optional<QueueOption.Target> target = queue.target(screen);
         screen.show(TermOption.dueTimes(plan.term(), plan.named()));
         if (dryRun) {
@@ -176,7 +180,7 @@ final class GradeCli implements Callable<Integer> {
                     ? UNKNOWN
                     : 0;
         }
-        try (Store store = Store.open(out);
+        try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step));
                 Program program = Program.begin(Places.ofThisUser(), runtime.choice())) {
             return grade(plan, written, store, program, target, screen);
         }
@@ -226,10 +230,7 @@ final class GradeCli implements Callable<Integer> {
         Book book = plan.book();
         List<Intake> intakes = plan.input().intakes().learners();
         List<AttemptResult> before = store.all();
-        GradeClass group =
-                group(plan, before.stream().map(AttemptResult::learner).toList());
-        store.keep(Learners.FILE, plan.input().learners().json());
-        group.record(intakes, out, store);
+        GradeClass group = StepProgress.during(screen, "recording the hand-ins", step -> record(plan, before, store));
         List<String> remarks = new ArrayList<>(monthsLate(plan));
         remarks.addAll(group.remarks(intakes));
         remarks.addAll(plan.input().intakes().allRemarks());
@@ -240,10 +241,15 @@ final class GradeCli implements Callable<Integer> {
         Results results = new Results(book, Engines.of(program, sandbox.word(), book), Clock.systemUTC());
         long runSeed = RunSeed.in(out, store, seed);
         List<Paper> replaced = group.replaced(intakes, runSeed, book);
-        Roll roll = Roll.of(intakes, group.toGrade(plan.wanted(), intakes, out), runSeed, book, results)
-                .and(replaced);
-        warn(roll.shared(before), screen);
-        remarks.addAll(roll.everShared(before));
+        Roll roll = StepProgress.during(
+                screen,
+                "listing the work",
+                step -> Roll.of(intakes, group.toGrade(plan.wanted(), intakes, out), runSeed, book, results)
+                        .and(replaced));
+        List<AttemptResult> handedIn =
+                before.stream().filter(each -> !each.submitted().isEmpty()).toList();
+        warn(roll.shared(handedIn), screen);
+        remarks.addAll(roll.everShared(handedIn));
         Remarks kept = Remarks.keep(out, store, remarks, before, intakes);
         StoreLedger ledger = new StoreLedger(store, book, sandbox.word(), Duration.ofSeconds(seconds));
         GradeJudging judging = new GradeJudging(program, ledger, results, out, screen);
@@ -258,6 +264,14 @@ final class GradeCli implements Callable<Integer> {
                         kept,
                         screen)
                 : STOPPED;
+    }
+
+    private GradeClass record(Plan plan, List<AttemptResult> before, Store store) throws IOException {
+        GradeClass group = group(
+                plan, before.stream().map(AttemptResult::learner).distinct().toList());
+        store.keep(Learners.FILE, plan.input().learners().json());
+        group.record(plan.input().intakes().learners(), out, store);
+        return group;
     }
 
     /** With a queue, no submission runs on this machine. */
@@ -294,20 +308,17 @@ final class GradeCli implements Callable<Integer> {
 
     private int finish(Plan plan, Judged all, GradeOutputs outputs, Remarks remarks, ProgressScreen screen)
             throws IOException {
-        screen.busy("writing the pages");
-        List<AttemptResult> latest = outputs.store().settle(all.results());
-        GradeOutputs.Written written = outputs.write(latest, remarks.lines());
-        screen.idle();
+        List<AttemptResult> latest = StepProgress.during(
+                screen, "updating the index", step -> outputs.store().settle(all.results()));
+        GradeOutputs.Written written = StepProgress.during(
+                screen, "computing the points", step -> outputs.write(latest, remarks.lines(), step::next));
         warn(written.findings(), screen);
         Page.Writing page = GradeSummary.page(all, written, remarks.and(written.findings(), outputs.store()), out);
-        compareWithNow(
-                new Marks(latest.stream()
-                        .filter(each ->
-                                outputs.group().people().owner(each.learner()).isPresent())
-                        .toList()),
-                plan.book(),
-                page);
-        screen.show(page.done());
+        Marks marks = new Marks(latest.stream()
+                .filter(each -> outputs.group().people().owner(each.learner()).isPresent())
+                .toList());
+        screen.show(StepProgress.during(
+                screen, "looking for newer submissions", step -> compareWithNow(marks, plan.book(), page)));
         if (all.standstill().isPresent()) {
             throw new ClusterException("Ended, since no servers could be had for several submissions in a row. What is "
                     + "judged is kept in " + out
@@ -315,23 +326,27 @@ final class GradeCli implements Callable<Integer> {
                     + "type the same command to go on from there. The reason: "
                     + all.standstill().get());
         }
-        for (ClassRecords classroom : plan.input().classes()) {
-            screen.show(new GradeRelease(
-                            classroom,
-                            written.grades(),
-                            outputs::translatableChecks,
-                            outputs::translatableLimits,
-                            outputs::stored)
-                    .release(plan.term(), termOption.toRelease(plan.term())));
-        }
+        release(plan, written.grades(), outputs, screen);
         return written.wantsAPerson()
                         || plan.input().intakes().learners().stream().anyMatch(outputs.group()::hasUnreadable)
                 ? UNKNOWN
                 : 0;
     }
 
+    private void release(Plan plan, ClassGrades grades, GradeOutputs outputs, ProgressScreen screen)
+            throws IOException {
+        for (ClassRecords classroom : plan.input().classes()) {
+            GradeRelease release = new GradeRelease(
+                    classroom, grades, outputs::translatableChecks, outputs::translatableLimits, outputs::stored);
+            screen.show(StepProgress.during(
+                    screen,
+                    "preparing the feedback",
+                    step -> release.release(plan.term(), termOption.toRelease(plan.term()))));
+        }
+    }
+
     /** Where the pages tell of something else than what is handed in by now. */
-    private void compareWithNow(Marks marks, Book book, Page.Writing page) throws IOException {
+    private Page compareWithNow(Marks marks, Book book, Page.Writing page) throws IOException {
         try {
             List<Intake> now =
                     found(marks.exercises(), book, Optional.empty()).intakes().learners();
@@ -340,6 +355,7 @@ final class GradeCli implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             // All of them were taken away, and are judged all the same.
         }
+        return page.done();
     }
 
     private GradeInput found(List<String> wanted, Book book, Optional<Roster> roster) throws IOException {

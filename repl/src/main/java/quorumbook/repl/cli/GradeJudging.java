@@ -32,6 +32,8 @@ record GradeJudging(Program program, StoreLedger ledger, Results results, Path o
     /** So many submissions are worth the minute of a processor that class-data archives take. */
     static final int MANY = 50;
 
+    private static final String NOTING = "noting what was not handed in";
+
     /** @param standstill why there are others that could not be judged, if no servers could be had any more */
     record Judged(List<AttemptResult> results, Spent spent, Optional<String> standstill) {
         /** The store must take the latest version's result for the last one, in whichever order the versions were judged. */
@@ -92,15 +94,10 @@ record GradeJudging(Program program, StoreLedger ledger, Results results, Path o
         return Optional.of(new Judged(all, pending.spent(), Optional.empty()));
     }
 
-    /** Of a large class that hands in one exercise of all, these are thousands: a minute or two on a slow disk. */
     private List<AttemptResult> keepUnjudged(Roll roll) throws IOException {
         if (!roll.unjudged().isEmpty()) {
-            screen.busy("noting what was not handed in");
+            screen.busy(NOTING);
         }
-        List<AttemptResult> kept = new ArrayList<>();
-        for (AttemptResult each : roll.unjudged()) {
-            kept.add(ledger.keepUnjudged(each));
-        }
-        return kept;
+        return new ArrayList<>(StepProgress.during(screen, NOTING, step -> ledger.keepUnjudged(roll.unjudged(), step)));
     }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
@@ -32,6 +34,7 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.LimitNotes;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.VerdictTable;
+import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
@@ -55,13 +58,16 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
             List<String> findings,
             boolean wantsAPerson) {}
 
-    Written write(List<AttemptResult> stored, List<String> remarks) throws IOException {
+    /** @param steps is told the name of each step that begins */
+    Written write(List<AttemptResult> stored, List<String> remarks, Function<String, Progress> steps)
+            throws IOException {
         List<String> notes = new ArrayList<>();
         List<AttemptResult> results = group.term().equals(Term.NONE) ? stored : namedOnly(stored, notes);
         ClassGrades grades = ClassGrades.of(results, group.people(), group.scoring(rubric, store));
         GradebookFormat.Exercises exercises = exercises(results);
         List<String> changed = new GradeNotes(grades).changedSinceOverride();
         List<String> findings = new ArrayList<>(changed);
+        steps.apply("comparing the programs");
         findings.addAll(new GradeNotes(grades).samePrograms(book, store));
         group.overrides().exercises().stream()
                 .filter(id -> !exercises.assigned().contains(id))
@@ -73,7 +79,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
                 grades.names(),
                 Stream.concat(findings.stream(), remarks.stream()).toList(),
                 exercises.assignments());
-        List<Path> files = files(grades, exercises, info, notes);
+        List<Path> files = files(grades, exercises, info, notes, steps);
         long open = grades.open();
         if (open > 0) {
             notes.add("Points are open in %d of the results; %s says why. You can set them in %s."
@@ -102,12 +108,17 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
     }
 
     private List<Path> files(
-            ClassGrades grades, GradebookFormat.Exercises exercises, ClassInfo info, List<String> notes)
+            ClassGrades grades,
+            GradebookFormat.Exercises exercises,
+            ClassInfo info,
+            List<String> notes,
+            Function<String, Progress> steps)
             throws IOException {
         List<Scored> scored = grades.results();
         List<Path> files = new ArrayList<>();
         try (Translator.Scope ignored = book.translator().selectForThread()) {
-            files.add(pages(scored, info));
+            files.add(pages(scored, info, steps.apply("writing the pages")));
+            steps.apply("writing the tables");
             MoodleFeedback.write(
                             out,
                             grades,
@@ -118,6 +129,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
         for (Format format : formats.results()) {
+            steps.apply(Message.of("writing the format {0}", format.name()));
             // A file for each attempt would fill the screen.
             Path folder = out.resolve(format.name());
             List<Path> written = format.write(folder, scored, exercises.totals());
@@ -125,6 +137,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
             files.add(written.size() == 1 ? written.get(0) : folder);
         }
         for (GradebookFormat format : formats.gradebooks()) {
+            steps.apply(Message.of("writing the format {0}", format.name()));
             Path folder = out.resolve(format.name());
             GradebookFormat.Written written = format.write(folder, grades, exercises);
             Leftovers.remove(folder, List.of(written.file()));
@@ -158,7 +171,11 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
                         .toList());
     }
 
-    private Path pages(List<Scored> results, ClassInfo info) throws IOException {
+    private Path pages(List<Scored> results, ClassInfo info, Progress progress) throws IOException {
+        int shown = (int) results.stream()
+                .filter(each -> info.assigned().contains(each.result().exercise()))
+                .count();
+        AtomicInteger done = new AtomicInteger();
         Path answers = Places.ofThisUser().home().resolve("answers");
         Optional<KnownMistakes> own =
                 book.course().flatMap(course -> known(course.root().resolve("answers")));
@@ -166,7 +183,10 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
                 out,
                 results,
                 info,
-                this::stored,
+                result -> {
+                    progress.reached(done.getAndIncrement(), shown);
+                    return stored(result);
+                },
                 known(answers)
                         .map(builtIn -> own.map(builtIn::and).orElse(builtIn))
                         .or(() -> own));

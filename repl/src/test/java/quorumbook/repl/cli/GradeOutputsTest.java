@@ -32,6 +32,7 @@ import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.store.Evidence;
+import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
 
@@ -134,7 +135,7 @@ class GradeOutputsTest {
                             formats,
                             Rubric.plain(Map.of()),
                             group)
-                    .write(store.settle(List.of(tree, lock)), group.remarks(List.of()));
+                    .write(store.settle(List.of(tree, lock)), group.remarks(List.of()), step -> Progress.NONE);
 
             assertThat(written.wantsAPerson()).isFalse();
             assertThat(written.notes()).anyMatch(note -> note.endsWith("with these maximums: zookeeper/tree 10.00."));
@@ -207,7 +208,7 @@ class GradeOutputsTest {
                                     List.of()),
                             Rubric.plain(Map.of()),
                             group(out, Store.learners(out), Optional.empty()))
-                    .write(store.settle(run), List.of());
+                    .write(store.settle(run), List.of(), step -> Progress.NONE);
         }
     }
 

@@ -49,6 +49,7 @@ import quorumbook.repl.grading.run.Paper;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.Roll;
 import quorumbook.repl.grading.run.Spent;
+import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
@@ -373,7 +374,10 @@ class TermGradingTest {
                             .toList(),
                     GradebookFormat.all());
             written = new GradeOutputs(out, store, BOOK, formats, RUBRIC, group)
-                    .write(store.settle(judge(input.intakes().learners(), group, store)), List.of());
+                    .write(
+                            store.settle(judge(input.intakes().learners(), group, store)),
+                            List.of(),
+                            step -> Progress.NONE);
         }
         for (ClassRecords each : input.classes()) {
             said = new GradeRelease(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
@@ -31,6 +32,8 @@ public final class Results {
     private final Book book;
     private final Supplier<Engine> engine;
     private final Clock clock;
+    /** One result of each exercise. Asking the book for every learner would read the lesson's file and build its checks each time. */
+    private final Map<LessonId, AttemptResult> unjudged = new ConcurrentHashMap<>();
 
     public Results(Book book, Engine engine, Clock clock) {
         this(book, () -> engine, clock);
@@ -101,8 +104,25 @@ public final class Results {
                         ? AttemptResult.NOTHING_HANDED_IN + " that can be opened: " + each.why()
                         : each.why())
                 .orElse(AttemptResult.NOTHING_HANDED_IN);
-        Paper none = new Paper(learner, exercise, "", "", seed);
-        return result(none, Optional.of(why), blame, List.of(), List.of(), "", Duration.ZERO, false);
+        AttemptResult like =
+                unjudged.computeIfAbsent(exercise, id -> troubled(new Paper("", id, "", "", 0), "", false));
+        return new AttemptResult(
+                learner,
+                like.exercise(),
+                like.title(),
+                UUID.randomUUID().toString(),
+                seed,
+                "",
+                like.gradedAt(),
+                Duration.ZERO,
+                like.engine(),
+                Optional.of(why),
+                blame,
+                List.of(),
+                like.declared(),
+                List.of(),
+                "",
+                false);
     }
 
     private AttemptResult result(

@@ -2,7 +2,12 @@ package quorumbook.repl.grading.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseFolder;
@@ -10,6 +15,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.store.Evidence;
+import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.Task;
 
@@ -69,26 +75,35 @@ public record StoreLedger(Store store, Book book, String sandbox, Duration timeL
      * handed in earlier counts, for a class may hand in one exercise after the other, each time in a new folder. Returns what
      * counts, as it is kept.
      */
-    public AttemptResult keepUnjudged(AttemptResult result) throws IOException {
-        boolean isNothing = result.trouble()
-                .filter(why -> why.startsWith(AttemptResult.NOTHING_HANDED_IN))
-                .isPresent();
-        Optional<AttemptResult> earlier =
-                isNothing ? store.judged(result.learner(), result.exercise()) : Optional.empty();
-        if (earlier.isPresent()) {
-            return earlier.get();
+    public List<AttemptResult> keepUnjudged(List<AttemptResult> results, Progress progress) throws IOException {
+        Map<String, List<AttemptResult>> learners = results.stream()
+                .collect(Collectors.groupingBy(AttemptResult::learner, TreeMap::new, Collectors.toList()));
+        List<AttemptResult> counted = new ArrayList<>();
+        int done = 0;
+        for (Map.Entry<String, List<AttemptResult>> learner : learners.entrySet()) {
+            progress.reached(done++, learners.size());
+            counted.addAll(keepUnjudged(learner.getKey(), learner.getValue()));
         }
-        return keepOnce(
-                isNothing && store.isInDoubt(result.learner(), result.exercise()) ? result.troubled(IN_DOUBT) : result);
+        return counted;
     }
 
-    private AttemptResult keepOnce(AttemptResult result) throws IOException {
-        Optional<AttemptResult> known = store.finished(Task.of(result, Optional.empty()))
-                .filter(before -> before.trouble().equals(result.trouble()));
-        if (known.isEmpty()) {
-            store.keep(result, Evidence.none(""));
+    private List<AttemptResult> keepUnjudged(String learner, List<AttemptResult> results) throws IOException {
+        List<AttemptResult> counted = new ArrayList<>();
+        List<AttemptResult> toKeep = new ArrayList<>();
+        for (AttemptResult result : results) {
+            boolean isNothing = result.trouble()
+                    .filter(why -> why.startsWith(AttemptResult.NOTHING_HANDED_IN))
+                    .isPresent();
+            Optional<AttemptResult> earlier = isNothing ? store.judged(learner, result.exercise()) : Optional.empty();
+            if (earlier.isPresent()) {
+                counted.add(earlier.get());
+            } else {
+                toKeep.add(
+                        isNothing && store.isInDoubt(learner, result.exercise()) ? result.troubled(IN_DOUBT) : result);
+            }
         }
-        return known.orElse(result);
+        counted.addAll(store.keepUnjudged(learner, toKeep));
+        return counted;
     }
 
     private String shape(Paper paper) {

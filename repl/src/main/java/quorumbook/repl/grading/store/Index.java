@@ -55,9 +55,6 @@ final class Index {
             String sha256) {
         static final Comparator<Line> BY_TIME =
                 Comparator.comparing(Line::gradedAt).thenComparing(Line::attempt);
-        static final Comparator<Line> FIXED = Comparator.comparing(Line::learner)
-                .thenComparing(Line::exercise)
-                .thenComparing(BY_TIME);
 
         /** Whether a text of that learner was run for that exercise. */
         boolean isOfText(String learner, String exercise) {

@@ -22,14 +22,17 @@ final class Stock {
 
     private final List<String> remarks = new ArrayList<>();
 
+    private final UnjudgedFiles unjudged;
+
     private Stock(Path out, Index index) {
+        this.unjudged = new UnjudgedFiles(Store.receipts(out));
         this.out = out;
         this.index = index;
     }
 
-    static Stock of(Path out, Index index) throws IOException {
+    static Stock of(Path out, Index index, Progress progress) throws IOException {
         Stock stock = new Stock(out, index);
-        stock.take();
+        stock.take(progress);
         return stock;
     }
 
@@ -41,14 +44,25 @@ final class Stock {
         return inDoubt;
     }
 
+    UnjudgedFiles unjudged() {
+        return unjudged;
+    }
+
     List<String> remarks() {
         return remarks;
     }
 
-    private void take() throws IOException {
+    private void take(Progress progress) throws IOException {
         remarks.addAll(index.remarks());
         forgetWhatWasTakenOut();
-        index.lines().forEach(this::recheck);
+        List<Index.Line> lines = index.lines();
+        for (int done = 0; done < lines.size(); done++) {
+            progress.reached(done, lines.size());
+            recheck(lines.get(done));
+        }
+        for (String learner : new TreeSet<>(Store.learners(out))) {
+            unjudged.read(learner, remarks::add);
+        }
         Set<String> indexed = index.lines().stream().map(Index.Line::receipt).collect(Collectors.toSet());
         List<Kept> strays = new ArrayList<>();
         for (String place : places()) {

@@ -7,17 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
@@ -31,17 +32,28 @@ public final class Store implements AutoCloseable {
     private final Hold hold;
     private final Index index;
     private final List<String> remarks;
-    private final List<Index.Line> inDoubt;
-    /** Whole attempts, in the order in which runs came to them; guarded by this. */
-    private final List<Kept> kept;
+    /** By learner and exercise. */
+    private final Map<List<String>, List<Index.Line>> inDoubt;
+    /** Whole attempts by learner and exercise, in the order in which runs came to them; guarded by this. */
+    private final Map<List<String>, List<Kept>> kept = new HashMap<>();
+    /** The same by their ids; guarded by this. */
+    private final Map<String, Kept> byAttempt = new HashMap<>();
+
+    private final UnjudgedFiles unjudged;
 
     private Store(Path out, Hold hold, Index index, Stock stock) {
         this.out = out;
         this.hold = hold;
         this.index = index;
         this.remarks = List.copyOf(stock.remarks());
-        this.inDoubt = List.copyOf(stock.inDoubt());
-        this.kept = new ArrayList<>(stock.kept());
+        this.inDoubt = stock.inDoubt().stream().collect(Collectors.groupingBy(Store::answer));
+        this.unjudged = stock.unjudged();
+        stock.kept().forEach(this::putLast);
+    }
+
+    /** The same as {@link #open(Path, Progress)}, for a caller that shows no progress. */
+    public static Store open(Path out) throws StoreException {
+        return open(out, Progress.NONE);
     }
 
     /**
@@ -49,7 +61,7 @@ public final class Store implements AutoCloseable {
      *
      * @throws StoreException if another run holds the folder or it cannot be written
      */
-    public static Store open(Path out) throws StoreException {
+    public static Store open(Path out, Progress progress) throws StoreException {
         try {
             Files.createDirectories(receipts(out));
             Hold hold = Hold.on(out);
@@ -57,7 +69,7 @@ public final class Store implements AutoCloseable {
                 Folders.delete(unfinished(out));
                 Files.createDirectory(unfinished(out));
                 Index index = Index.open(out.resolve("index.jsonl"));
-                return new Store(out, hold, index, Stock.of(out, index));
+                return new Store(out, hold, index, Stock.of(out, index, progress));
             } catch (IOException | RuntimeException e) {
                 hold.close();
                 throw e;
@@ -72,7 +84,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The keys of the learners who have receipts in that folder. */
+    /** The keys of the learners who have results in that folder. */
     public static Set<String> learners(Path out) throws IOException {
         if (!Files.isDirectory(receipts(out))) {
             return Set.of();
@@ -110,10 +122,7 @@ public final class Store implements AutoCloseable {
 
     /** The newest attempt at this task that is kept whole, whatever it came to. */
     public synchronized Optional<AttemptResult> finished(Task task) {
-        return kept.stream()
-                .filter(each -> each.task().equals(task))
-                .max(Kept.BY_TIME)
-                .map(this::result);
+        return newest(task.learner(), task.exercise(), each -> each.task().equals(task));
     }
 
     /**
@@ -123,33 +132,66 @@ public final class Store implements AutoCloseable {
     public synchronized Optional<AttemptResult> judged(String learner, String exercise) {
         return isInDoubt(learner, exercise)
                 ? Optional.empty()
-                : kept.stream()
+                : attempts(learner, exercise).stream()
                         .filter(each -> each.line().isOfText(learner, exercise))
                         .reduce((earlier, later) -> later)
-                        .map(this::result);
+                        .map(Kept::result);
     }
 
     /** The newest result for the text with that SHA-256. */
     public synchronized Optional<AttemptResult> judged(String learner, String exercise, String submitted) {
-        return kept.stream()
-                .filter(each -> each.line().isOfText(learner, exercise)
-                        && each.line().submitted().equals(submitted))
-                .max(Kept.BY_TIME)
-                .map(this::result);
+        return newest(
+                learner,
+                exercise,
+                each -> each.line().isOfText(learner, exercise)
+                        && each.line().submitted().equals(submitted));
     }
 
-    /** Of each learner and exercise, the result that a run came to last. */
+    private Optional<AttemptResult> newest(String learner, String exercise, Predicate<Kept> fits) {
+        return attempts(learner, exercise).stream()
+                .filter(fits)
+                .max(Kept.BY_TIME)
+                .map(Kept::result);
+    }
+
+    private List<Kept> attempts(String learner, String exercise) {
+        return kept.getOrDefault(List.of(learner, exercise), List.of());
+    }
+
+    private void putLast(Kept attempt) {
+        List<Kept> own = kept.computeIfAbsent(answer(attempt.line()), any -> new ArrayList<>());
+        own.remove(attempt);
+        own.add(attempt);
+        byAttempt.put(attempt.line().attempt(), attempt);
+    }
+
+    private static List<String> answer(Index.Line line) {
+        return List.of(line.learner(), line.exercise());
+    }
+
+    /** Of each learner and exercise, the result that a run came to last, unless its receipt was changed since. */
     public synchronized List<AttemptResult> latest() {
-        return results(last());
+        return withUnjudged(last());
+    }
+
+    private Stream<Kept> last() {
+        return kept.entrySet().stream()
+                .filter(each -> !isLastInDoubt(each.getKey(), line -> true))
+                .map(each -> each.getValue().get(each.getValue().size() - 1));
     }
 
     /** Whether the receipt of the last text of this learner that was judged for that exercise was changed since. */
     public synchronized boolean isInDoubt(String learner, String exercise) {
-        return !inDoubt.isEmpty()
+        return isLastInDoubt(List.of(learner, exercise), line -> line.isOfText(learner, exercise));
+    }
+
+    private boolean isLastInDoubt(List<String> answer, Predicate<Index.Line> among) {
+        List<Index.Line> changed = inDoubt.get(answer);
+        return changed != null
                 && index.lines().stream()
-                        .filter(line -> line.isOfText(learner, exercise))
+                        .filter(line -> answer(line).equals(answer) && among.test(line))
                         .reduce((earlier, later) -> later)
-                        .filter(inDoubt::contains)
+                        .filter(changed::contains)
                         .isPresent();
     }
 
@@ -158,49 +200,69 @@ public final class Store implements AutoCloseable {
      * the one that a run came to last. So what this run did not judge stays as an earlier one left it.
      */
     public synchronized List<AttemptResult> settle(List<AttemptResult> run) throws IOException {
-        Set<String> came = run.stream().map(AttemptResult::attempt).collect(Collectors.toSet());
+        Set<String> came = run.stream()
+                .map(AttemptResult::attempt)
+                .filter(byAttempt::containsKey)
+                .collect(Collectors.toSet());
         last().forEach(each -> came.remove(each.line().attempt()));
-        for (Kept each : List.copyOf(kept)) {
-            if (came.contains(each.line().attempt())) {
-                index.append(each.line());
-                kept.remove(each);
-                kept.add(each);
+        for (Index.Line line : index.lines()) {
+            Kept again = byAttempt.get(line.attempt());
+            if (again != null && came.remove(line.attempt())) {
+                index.append(again.line());
+                putLast(again);
             }
         }
-        return results(last());
+        // Otherwise they would count again when the teacher deletes the receipt.
+        unjudged.removeIf(this::hasReceipts);
+        return latest();
     }
 
-    /** The last of each learner and exercise, but where a later receipt was changed since. */
-    private Collection<Kept> last() {
-        Map<List<String>, Kept> last = new HashMap<>();
-        kept.forEach(each -> last.put(List.of(each.task().learner(), each.task().exercise()), each));
-        Map<List<String>, Index.Line> known = new HashMap<>();
-        index.lines().forEach(line -> known.put(List.of(line.learner(), line.exercise()), line));
-        known.values().retainAll(inDoubt);
-        last.keySet().removeAll(known.keySet());
-        return last.values();
-    }
-
-    /** What is kept of the attempt with that id, if it is kept here. */
+    /** What is kept of the attempt with that id, if it has a receipt here. */
     public Optional<Receipt> receipt(String attempt) throws StoreException {
-        Optional<Path> place;
+        Kept found;
         synchronized (this) {
-            place = kept.stream()
-                    .map(Kept::line)
-                    .filter(line -> line.attempt().equals(attempt))
-                    .findFirst()
-                    .map(line -> out.resolve(line.receipt()));
+            found = byAttempt.get(attempt);
         }
-        return place.isPresent() ? Optional.of(Receipt.read(place.get())) : Optional.empty();
+        return found == null
+                ? Optional.empty()
+                : Optional.of(Receipt.read(out.resolve(found.line().receipt())));
     }
 
-    private AttemptResult result(Kept attempt) {
-        Path receipt = out.resolve(attempt.line().receipt());
-        try {
-            return ResultJson.read(StoredFile.text(receipt.resolve(Manifest.RESULT)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("A result that was kept can no longer be read: " + Disk.why(e), e);
+    /**
+     * Keeps results of one learner for which no text was run, each once, and returns them as they are kept. Only one that follows a
+     * receipt of its exercise gets a receipt too, because the index has to say which of them came last.
+     */
+    public synchronized List<AttemptResult> keepUnjudged(String learner, List<AttemptResult> results)
+            throws StoreException {
+        List<AttemptResult> stored = new ArrayList<>();
+        for (AttemptResult result : results.stream().filter(this::hasReceipts).toList()) {
+            Optional<AttemptResult> known = newest(
+                    learner,
+                    result.exercise(),
+                    each -> each.line().submitted().isEmpty()
+                            && each.result().trouble().equals(result.trouble()));
+            if (known.isEmpty()) {
+                keep(result, Evidence.none(""));
+            }
+            stored.add(known.orElse(result));
         }
+        try {
+            stored.addAll(unjudged.keep(
+                    learner, results.stream().filter(each -> !hasReceipts(each)).toList()));
+        } catch (IOException e) {
+            throw new StoreException(
+                    Message.of(
+                            "Cannot write to {0} ({1}). Make room, and type the same command to go on from there.",
+                            out, Disk.why(e)),
+                    e);
+        }
+        return stored;
+    }
+
+    /** Whether any receipt, whole or not, is of the same learner and exercise. */
+    private boolean hasReceipts(AttemptResult result) {
+        List<String> answer = List.of(result.learner(), result.exercise());
+        return kept.containsKey(answer) || inDoubt.containsKey(answer);
     }
 
     /**
@@ -214,7 +276,9 @@ public final class Store implements AutoCloseable {
         try (Closeable leftovers = () -> Folders.delete(draft)) {
             Files.createDirectory(draft);
             String sum = Receipt.write(draft, result, evidence);
-            return admit(draft, new Kept(Index.Line.of(result, sum), Task.of(result, evidence.timeLimit())));
+            // Read back, so that this run shows exactly what later runs will.
+            AttemptResult stored = ResultJson.read(StoredFile.text(draft.resolve(Manifest.RESULT)));
+            return admit(draft, new Kept(Index.Line.of(result, sum), Task.of(result, evidence.timeLimit()), stored));
         } catch (IOException | UncheckedIOException e) {
             throw new StoreException(
                     "The attempt of " + result.learner() + " at " + result.exercise() + " could not be kept in " + out
@@ -230,19 +294,21 @@ public final class Store implements AutoCloseable {
         Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
         AtomicFiles.syncFolder(folder);
         index.append(attempt.line());
-        kept.add(attempt);
+        putLast(attempt);
         return place;
     }
 
     /** The results of all attempts that are kept, by learner, exercise and time. */
     public synchronized List<AttemptResult> all() {
-        return results(kept);
+        return withUnjudged(kept.values().stream().flatMap(List::stream));
     }
 
-    private List<AttemptResult> results(Collection<Kept> attempts) {
-        return attempts.stream()
-                .sorted(Comparator.comparing(Kept::line, Index.Line.FIXED))
-                .map(this::result)
+    private List<AttemptResult> withUnjudged(Stream<Kept> attempts) {
+        return Stream.concat(attempts.map(Kept::result), unjudged.all().filter(each -> !hasReceipts(each)))
+                .sorted(Comparator.comparing(AttemptResult::learner)
+                        .thenComparing(AttemptResult::exercise)
+                        .thenComparing(AttemptResult::gradedAt)
+                        .thenComparing(AttemptResult::attempt))
                 .toList();
     }
 

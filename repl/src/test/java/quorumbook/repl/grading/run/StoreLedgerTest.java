@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.intake.Handed;
@@ -18,6 +19,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.result.ResultJson;
+import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.Store;
 
@@ -88,14 +90,42 @@ class StoreLedgerTest {
     }
 
     @Test
-    void whoHandedInNothingIsToldTheSameAttemptEachTimeWhichHasAReceipt() throws Exception {
+    void whoHandedInNothingIsToldTheSameAttemptEachTime() throws Exception {
         AttemptResult first = keepUnjudged(Optional.empty());
+
         assertThat(keepUnjudged(Optional.empty())).isEqualTo(first);
-        assertThat(receiptOf(first).result()).isEqualTo(first);
+        assertThat(latest()).containsExactly(first);
 
         AttemptResult refused = keepUnjudged(Optional.of(new Handed.Refused("It is a link.")));
         assertThat(refused.attempt()).isNotEqualTo(first.attempt());
-        assertThat(receiptOf(refused).result().trouble()).contains("It is a link.");
+        assertThat(refused.trouble()).contains("It is a link.");
+        assertThat(latest()).containsExactly(refused);
+    }
+
+    @Test
+    void aLaterVerdictReplacesMissingWorkAlsoIfItsRunWasStoppedAndLeavesNothingWhenItIsDeleted() throws Exception {
+        keepUnjudged(Optional.empty());
+        AttemptResult judged = grade("right", "none", USUAL);
+        assertThat(latest()).containsExactly(judged);
+
+        try (Store store = Store.open(out)) {
+            assertThat(store.settle(List.of(judged))).containsExactly(judged);
+        }
+        Folders.delete(receiptOf(judged).folder());
+        assertThat(latest()).isEmpty();
+    }
+
+    @Test
+    void anUnreadableFileThatFollowsAVerdictReplacesItUntilItIsWithdrawn() throws Exception {
+        AttemptResult judged = grade("right", "none", USUAL);
+        AttemptResult refused = keepUnjudged(Optional.of(new Handed.Refused("It is a link.")));
+
+        assertThat(receiptOf(refused).result()).isEqualTo(refused);
+        assertThat(latest()).containsExactly(refused);
+        AttemptResult withdrawn = keepUnjudged(Optional.empty());
+        try (Store store = Store.open(out)) {
+            assertThat(store.settle(List.of(withdrawn))).containsExactly(judged);
+        }
     }
 
     @Test
@@ -147,12 +177,20 @@ class StoreLedgerTest {
         assertThat(keepUnjudged(Optional.empty()).verdict()).isEqualTo(Outcome.UNKNOWN);
     }
 
+    private List<AttemptResult> latest() throws IOException {
+        try (Store store = Store.open(out)) {
+            return store.latest();
+        }
+    }
+
     private AttemptResult keepUnjudged(Optional<Handed> handed) throws IOException {
         Engine engine = new Engine("0", "3", "4", "3", "processes", "none", "17");
         AttemptResult result =
                 new Results(book, engine, Clock.systemUTC()).unjudged("ana", LessonId.of("zookeeper/tree"), 7, handed);
         try (Store store = Store.open(out)) {
-            return new StoreLedger(store, book, "none", USUAL).keepUnjudged(result);
+            return new StoreLedger(store, book, "none", USUAL)
+                    .keepUnjudged(List.of(result), Progress.NONE)
+                    .get(0);
         }
     }
 

@@ -1,0 +1,81 @@
+package quorumbook.repl.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.grading.store.Progress;
+
+/**
+ * Shows a step of {@code grade} once it has taken more than a second, with its count if it has one, and its time. A log gets a line every
+ * ten seconds after the first. Guarded by itself.
+ */
+final class StepProgress implements Progress, AutoCloseable {
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
+
+    private final ProgressScreen screen;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("quorumbook-progress"));
+    private String step;
+    private String count = "";
+    private Optional<Duration> shown = Optional.empty();
+
+    private StepProgress(ProgressScreen screen, String step) {
+        this.screen = screen;
+        this.step = step;
+    }
+
+    @FunctionalInterface
+    interface Work<T> {
+        T run(StepProgress step) throws IOException;
+    }
+
+    static <T> T during(ProgressScreen screen, String step, Work<T> work) throws IOException {
+        StepProgress progress = new StepProgress(screen, step);
+        long begun = System.nanoTime();
+        Future<?> ticks = progress.timer.scheduleAtFixedRate(
+                () -> progress.show(Duration.ofNanos(System.nanoTime() - begun)),
+                TICK.toMillis(),
+                TICK.toMillis(),
+                TimeUnit.MILLISECONDS);
+        try (progress) {
+            return work.run(progress);
+        } finally {
+            ticks.cancel(false);
+        }
+    }
+
+    /** Goes on with another part of the same step. */
+    synchronized Progress next(String part) {
+        step = part;
+        count = "";
+        return this;
+    }
+
+    @Override
+    public synchronized void reached(int done, int all) {
+        count = ", " + done + " of " + all;
+    }
+
+    private synchronized void show(Duration took) {
+        boolean isDue = screen.isRepainted()
+                || shown.filter(last -> took.minus(last).compareTo(BETWEEN_LINES) < 0)
+                        .isEmpty();
+        if (isDue && !timer.isShutdown()) {
+            shown = Optional.of(took);
+            screen.busy(step + count + ", " + GradeProgress.time(took));
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        timer.shutdown();
+        screen.idle();
+    }
+}

@@ -1,0 +1,170 @@
+package quorumbook.repl.grading.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.AttemptResult.Blame;
+import quorumbook.repl.grading.result.Engine;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The results for which no text was run, because nothing readable was handed in. Early in a term these are nearly all results, and
+ * they have no evidence, so a learner's share one file. It is in the learner's folder of receipts, so that deleting the folder removes
+ * the learner. Guarded by its store.
+ */
+final class UnjudgedFiles {
+    static final String FILE = "unjudged.json";
+    private static final String FORMAT = "quorumbook-unjudged/1";
+
+    private final Path receipts;
+    /** By learner and exercise. */
+    private final Map<String, Map<String, AttemptResult>> results = new HashMap<>();
+
+    record Content(String format, String learner, List<Group> groups) {}
+
+    /** The exercises that one run left unjudged for the same reason. */
+    record Group(Reason reason, List<Exercise> exercises) {}
+
+    record Reason(String trouble, Blame blame, Instant gradedAt, Engine engine) {}
+
+    record Exercise(String id, String title, int declared, long seed) {}
+
+    UnjudgedFiles(Path receipts) {
+        this.receipts = receipts;
+    }
+
+    /** Reads a learner's file, if there is one. A damaged file costs no verdict, so it is reported and left out. */
+    void read(String learner, Consumer<String> remarks) {
+        Path file = file(learner);
+        if (!Files.exists(file)) {
+            return;
+        }
+        try {
+            Content content = Manifest.MAPPER.readValue(StoredFile.bytes(file), Content.class);
+            if (content == null) {
+                throw new IOException("The file holds no object.");
+            }
+            if (content.format().equals(FORMAT) && content.learner().equals(learner)) {
+                Map<String, AttemptResult> own = new TreeMap<>();
+                for (Group group : content.groups()) {
+                    group.exercises().forEach(each -> own.put(each.id(), result(learner, group.reason(), each)));
+                }
+                results.put(learner, own);
+            } else {
+                remarks.accept(
+                        Message.of("{0} belongs to another learner or a newer version, and does not count.", file));
+            }
+        } catch (IOException | JacksonException e) {
+            remarks.accept(Message.of(
+                    "Cannot read {0}, which lists the work that is missing. Grade that learner again, or delete the file.",
+                    file));
+        }
+    }
+
+    Stream<AttemptResult> all() {
+        return results.values().stream().flatMap(own -> own.values().stream());
+    }
+
+    /**
+     * Adds results of one run for one learner, and returns them as they are stored. An unchanged one keeps its time, so that grading
+     * again writes the same tables.
+     */
+    List<AttemptResult> keep(String learner, List<AttemptResult> run) throws IOException {
+        Map<String, AttemptResult> own = new TreeMap<>(results.getOrDefault(learner, Map.of()));
+        Map<List<Object>, Reason> reasons = new HashMap<>();
+        for (AttemptResult each : run) {
+            AttemptResult before = own.get(each.exercise());
+            if (before == null
+                    || before.seed() != each.seed()
+                    || !before.trouble().equals(each.trouble())) {
+                Reason reason = reasons.computeIfAbsent(List.of(each.trouble(), each.blame()), any -> reason(each));
+                own.put(each.exercise(), result(learner, reason, exercise(each)));
+            }
+        }
+        if (!reasons.isEmpty()) {
+            write(learner, own);
+        }
+        return run.stream().map(each -> own.getOrDefault(each.exercise(), each)).toList();
+    }
+
+    void removeIf(Predicate<AttemptResult> isReplaced) throws IOException {
+        for (String learner :
+                all().filter(isReplaced).map(AttemptResult::learner).distinct().toList()) {
+            Map<String, AttemptResult> own = new TreeMap<>(results.getOrDefault(learner, Map.of()));
+            own.values().removeIf(isReplaced);
+            write(learner, own);
+        }
+    }
+
+    private void write(String learner, Map<String, AttemptResult> own) throws IOException {
+        if (own.isEmpty()) {
+            Files.deleteIfExists(file(learner));
+        } else {
+            AtomicFiles.writeDurably(
+                    file(learner),
+                    Manifest.MAPPER.writeValueAsString(new Content(FORMAT, learner, groups(own.values()))) + "\n");
+        }
+        results.put(learner, own);
+    }
+
+    private Path file(String learner) {
+        return receipts.resolve(FileName.of(learner)).resolve(FILE);
+    }
+
+    private static List<Group> groups(Collection<AttemptResult> own) {
+        Map<Reason, Group> groups = new LinkedHashMap<>();
+        own.forEach(each -> groups.computeIfAbsent(reason(each), reason -> new Group(reason, new ArrayList<>()))
+                .exercises()
+                .add(exercise(each)));
+        return List.copyOf(groups.values());
+    }
+
+    private static Reason reason(AttemptResult result) {
+        return new Reason(result.trouble().orElseThrow(), result.blame(), result.gradedAt(), result.engine());
+    }
+
+    private static Exercise exercise(AttemptResult result) {
+        return new Exercise(result.exercise(), result.title(), result.declared(), result.seed());
+    }
+
+    private static AttemptResult result(String learner, Reason reason, Exercise exercise) {
+        String name = learner + "\n" + exercise.id() + "\n" + reason.trouble();
+        return new AttemptResult(
+                learner,
+                exercise.id(),
+                exercise.title(),
+                UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString(),
+                exercise.seed(),
+                "",
+                reason.gradedAt(),
+                Duration.ZERO,
+                reason.engine(),
+                Optional.of(reason.trouble()),
+                reason.blame(),
+                List.of(),
+                exercise.declared(),
+                List.of(),
+                "",
+                false);
+    }
+}

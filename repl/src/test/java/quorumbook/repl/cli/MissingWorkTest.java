@@ -1,0 +1,104 @@
+package quorumbook.repl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.cluster.Folders;
+
+/** Grades a whole course for which ana has handed in nothing and ben a damaged zip, so no server is started. */
+class MissingWorkTest extends Listening {
+    private static final int EXERCISES = Catalogue.labs().size();
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void handIn() throws IOException {
+        Files.createDirectories(folder.resolve("ana/zookeeper"));
+        Files.writeString(folder.resolve("ben.zip"), "no archive");
+    }
+
+    @Test
+    void everyExerciseHasItsResultAndEachLearnerOneFile() throws IOException {
+        assertThat(grade("ana", "ben.zip")).as(said()).isEqualTo(2);
+
+        assertThat(attempts("ana"))
+                .hasSize(EXERCISES)
+                .allMatch(row -> row.contains(",skipped,0.00,10.00,0.00,") && row.contains("nothing was handed in"));
+        assertThat(attempts("ben")).hasSize(EXERCISES).allMatch(row -> row.contains(",unknown,,10.00,10.00,"));
+        try (Stream<Path> files = Files.walk(folder.resolve("grades/receipts"))) {
+            assertThat(files.filter(Files::isRegularFile)).containsExactlyInAnyOrder(list("ana"), list("ben"));
+        }
+    }
+
+    @Test
+    void aLearnerWhoIsNotInALaterRunKeepsTheirRowsUntilTheirFolderIsDeleted() throws IOException {
+        grade("ana", "ben.zip");
+        List<String> ana = attempts("ana");
+        List<String> ben = attempts("ben");
+
+        grade("ana");
+        assertThat(attempts("ana")).isEqualTo(ana);
+        assertThat(attempts("ben")).isEqualTo(ben);
+
+        Folders.delete(list("ben").getParent());
+        assertThat(grade("ana")).as(said()).isZero();
+        assertThat(attempts("ben")).isEmpty();
+    }
+
+    @Test
+    void pointsAreNoLongerOpenOnceTheDamagedZipIsWithdrawn() throws IOException {
+        grade("ben.zip");
+        Files.createDirectories(folder.resolve("ben/zookeeper"));
+
+        assertThat(grade("ben")).as(said()).isZero();
+        assertThat(attempts("ben")).hasSize(EXERCISES).allMatch(row -> row.contains(",skipped,0.00,10.00,0.00,"));
+    }
+
+    @Test
+    void aDamagedListIsReportedAndWrittenAgain() throws IOException {
+        grade("ana");
+        for (String damaged :
+                List.of("", "null", "{}", Files.readString(list("ana")).substring(0, 500))) {
+            Files.writeString(list("ana"), damaged);
+
+            assertThat(grade("ana")).as(said()).isZero();
+            assertThat(said()).contains("which lists the work that is missing");
+            assertThat(attempts("ana")).hasSize(EXERCISES);
+        }
+        grade("ana");
+        assertThat(said()).doesNotContain("Cannot read");
+    }
+
+    private Path list(String learner) {
+        return folder.resolve("grades/receipts").resolve(learner).resolve("unjudged.json");
+    }
+
+    private List<String> attempts(String learner) throws IOException {
+        return Files.readAllLines(folder.resolve("grades/csv/attempts.csv")).stream()
+                .filter(row -> row.startsWith(learner + ","))
+                .toList();
+    }
+
+    private int grade(String... submissions) {
+        said.reset();
+        Stream<String> options = Stream.of(
+                "grade",
+                "--one",
+                "--out=" + folder.resolve("grades"),
+                "--format=csv",
+                "--trust",
+                "--runtime=processes");
+        Stream<String> paths =
+                Stream.of(submissions).map(each -> folder.resolve(each).toString());
+        return Quorumbook.run(Stream.concat(options, paths).toArray(String[]::new), (choice, course) -> 0);
+    }
+}
