@@ -15,7 +15,7 @@ import quorumbook.labs.cluster.NodeId;
 
 /**
  * The transactions that a ZooKeeper server has on its disk, whether it runs or not; what has been done is there before anybody
- * hears of it. The server log names the files, the files say the rest. Each is read once: a container takes some 60 ms to give
+ * hears of it. The server log names the files, unless it has become too long to read. Each is read once: a container takes some 60 ms to give
  * one out.
  */
 public final class Stored {
@@ -34,7 +34,15 @@ public final class Stored {
 
     /** As the files are now. */
     public static Stored on(Cluster cluster, NodeId server) {
-        return of(cluster.serverLog(server), file -> cluster.dataFile(server, FOLDER + file));
+        List<String> serverLog = cluster.serverLog(server);
+        return namesAllFiles(serverLog)
+                ? of(serverLog, file -> cluster.dataFile(server, FOLDER + file))
+                : inFolder(cluster, server);
+    }
+
+    /** Only the end of a long server log can be read. A server's first file is the empty snapshot. */
+    static boolean namesAllFiles(List<String> serverLog) {
+        return serverLog.isEmpty() || names(serverLog, SNAPSHOT).anyMatch("snapshot.0"::equals);
     }
 
     /** Lists the data folder instead, which is slower, but also finds files that are older than the server log's first line. */

@@ -46,6 +46,12 @@ class StoredTest {
         assertThat(asked).containsExactly("log.100000001");
     }
 
+    @Test
+    void aServerLogThatLacksItsBeginningDoesNotNameAllFiles() {
+        assertThat(Stored.namesAllFiles(SERVER_LOG)).isTrue();
+        assertThat(Stored.namesAllFiles(SERVER_LOG.subList(1, 3))).isFalse();
+    }
+
     private Stored stored(Map<String, byte[]> disk) {
         return Stored.of(SERVER_LOG, file -> {
             asked.add(file);
