@@ -1,5 +1,6 @@
 package quorumbook.labs.observe;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -29,6 +30,25 @@ public final class PartitionLook {
     public static List<PartitionSight> withoutRecords(Admin admin, Map<Integer, Endpoint> brokers, Duration patience)
             throws ExecutionException, InterruptedException, TimeoutException {
         return all(admin, brokers, patience, ReplicaOffsets.FetchAt.LOG_END);
+    }
+
+    /**
+     * Like {@link #withoutRecords(Admin, Map, Duration)}, but asks only these brokers. An admin client may choose a paused one.
+     *
+     * @param brokers the first that answers, in the map's order, supplies the leaders and ISRs
+     * @throws IOException if none answers
+     */
+    public static List<PartitionSight> withoutRecords(Map<Integer, Endpoint> brokers, Duration timeout)
+            throws IOException {
+        IOException noAnswer = new IOException("No broker has described its topics.");
+        for (Endpoint broker : brokers.values()) {
+            try {
+                return BrokerMetadata.of(broker, timeout).withOffsets(brokers, timeout, ReplicaOffsets.FetchAt.LOG_END);
+            } catch (IOException e) {
+                noAnswer.addSuppressed(e);
+            }
+        }
+        throw noAnswer;
     }
 
     private static List<PartitionSight> all(

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook.web;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Cluster;
@@ -119,7 +119,7 @@ final class AttemptMonitor {
         }
     }
 
-    void pollPartitions() throws ExecutionException, InterruptedException, TimeoutException {
+    void pollPartitions() throws IOException {
         Optional<Observation> observation = observation();
         if (observation.isPresent()) {
             kafka.pollPartitions(observation.get());

@@ -1,15 +1,15 @@
 package quorumbook.repl.workbook.web;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import quorumbook.labs.cluster.Cluster;
@@ -37,11 +37,11 @@ final class KafkaPoller {
         this.recording = recording;
     }
 
-    void pollPartitions(Observation observation) throws ExecutionException, InterruptedException, TimeoutException {
+    void pollPartitions(Observation observation) throws IOException {
         Map<Integer, Endpoint> brokers = runningBrokers(observation);
         if (!brokers.isEmpty()) {
             Instant asked = Instant.now();
-            recording.partitionsRead(PartitionLook.withoutRecords(admin(), brokers, TIMEOUT), asked);
+            recording.partitionsRead(PartitionLook.withoutRecords(brokers, TIMEOUT), asked);
         }
     }
 
@@ -73,14 +73,20 @@ final class KafkaPoller {
         recording.groupsRead(offsets.stream().limit(MAX_OFFSETS).toList(), asked);
     }
 
+    /** Isolated brokers come last, because their metadata is outdated. */
     private Map<Integer, Endpoint> runningBrokers(Observation observation) {
-        return observation.servers().stream()
+        // The observation comes from an admin client. While that waits for a paused broker, all of them look silent.
+        boolean anyPaused = observation.servers().stream().anyMatch(sight -> sight.condition() == Condition.PAUSED);
+        Map<Integer, Endpoint> brokers = new LinkedHashMap<>();
+        observation.servers().stream()
                 .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
                 .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
                 // A broker that is starting accepts connections and does not answer. An isolated one still answers.
-                .filter(sight -> sight.role() != Role.SILENT || sight.condition() == Condition.ISOLATED)
+                .filter(sight -> sight.role() != Role.SILENT || sight.condition() == Condition.ISOLATED || anyPaused)
+                .sorted(Comparator.comparing(sight -> sight.condition() == Condition.ISOLATED))
                 .map(ServerSight::node)
-                .collect(Collectors.toMap(node -> cluster.spec().node(node).serverId(), cluster::client));
+                .forEach(node -> brokers.put(cluster.spec().node(node).serverId(), cluster.client(node)));
+        return brokers;
     }
 
     private synchronized Admin admin() {

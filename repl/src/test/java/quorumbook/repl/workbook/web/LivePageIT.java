@@ -71,6 +71,16 @@ class LivePageIT extends WorkbookWithPage {
                 .contains("zk1 restarted");
     }
 
+    @Test
+    void aPageThatIsOpenedWhileBrokersArePausedShowsThePartitions() throws Exception {
+        workbook.navigator().open(workbook.book().syllabus().first());
+        type("/play kafka --brokers 3\nkafka-topics --create --topic orders --replica-assignment 3:1:2");
+        type("/pause kafka1\n/pause kafka2");
+        openPage();
+
+        assertThat(awaitPage("orders-0")).contains("end 0");
+    }
+
     private static Op create(String path, CreateMode kind) {
         return Op.create(path, "first".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, kind);
     }
