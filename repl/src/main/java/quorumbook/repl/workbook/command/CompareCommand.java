@@ -15,6 +15,8 @@ import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.DeclaredNames;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
@@ -81,7 +83,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                                                             "No history of your pass is stored. After another /check, this shows what your program survived."))))
                     .gap();
         }
-        Optional<String> own = solution.map(OtherSolution::code);
+        Optional<String> own = solution.map(text -> passedVersion(workbook, lab, text));
         page.line(Span.title("Your solution"));
         own.ifPresentOrElse(
                 code -> page.verbatim(Tone.CODE, code),
@@ -94,6 +96,15 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 seed);
         return page.page(others(others, own, limit, book.syllabus().shortName(id)))
                 .done();
+    }
+
+    /** A stored solution has every input of the attempt, because a grader repeats them all. */
+    private static String passedVersion(Workbook workbook, Lab lab, String solution) {
+        List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(solution);
+        List<String> current = DeclaredNames.withoutReplaced(inputs, lab.programs() > 0);
+        return current.equals(inputs)
+                ? OtherSolution.code(solution)
+                : InputReader.write(current).stripTrailing();
     }
 
     private static Page survived(ProgramComparison comparison) {

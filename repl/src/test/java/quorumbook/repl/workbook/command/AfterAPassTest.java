@@ -132,6 +132,24 @@ class AfterAPassTest extends AtThePrompt {
     }
 
     @Test
+    void compareShowsOnlyTheVersionThatPassed() throws IOException {
+        IdePasses.record(journal(), WATCHES);
+        CapturingScreen shown = start(HOME, 0);
+        workbook.solutions().keep(WATCHES, """
+                // header
+                void follow(String broken) {}
+                int helper() { return 1; }
+                void follow(String mine) {
+                    helper();
+                }
+                """);
+
+        dialogue.submit("/compare one-shot");
+
+        assertThat(shown.text()).contains("int helper()", "String mine").doesNotContain("String broken");
+    }
+
+    @Test
     void compareKeepsTheOtherCausesOfADrillSecret() throws IOException {
         LessonId drill = LessonId.of("zookeeper/missing-server");
         IdePasses.record(journal(), drill);
