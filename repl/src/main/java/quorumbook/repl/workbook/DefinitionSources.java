@@ -23,6 +23,10 @@ final class DefinitionSources {
     /** Replaces the copies with those of the files that hold one of the definitions. */
     void store(OpenedFiles files, List<String> definitions) throws IOException {
         Map<String, String> wanted = new HashMap<>(files.texts());
+        // Another workbook may have opened other files.
+        for (Path copy : copies()) {
+            wanted.putIfAbsent(name(copy), StoredFile.text(copy));
+        }
         wanted.entrySet()
                 .removeIf(file -> file.getKey().isEmpty()
                         || definitions.stream()

@@ -53,8 +53,12 @@ public final class Journal {
      * @param words what else there is to say, without tabs and line breaks
      */
     public record Entry(Instant at, String kind, String lesson, String words) {
+        public Entry {
+            words = words.replaceAll("[\\t\\r\\n]", " ");
+        }
+
         private String line() {
-            return String.join("\t", at.toString(), kind, lesson, words.replaceAll("[\\t\\r\\n]", " ")) + "\n";
+            return String.join("\t", at.toString(), kind, lesson, words) + "\n";
         }
 
         private static Optional<Entry> parse(String line) {
@@ -70,16 +74,30 @@ public final class Journal {
         }
     }
 
+    /** @param end the offset at which the next line begins */
+    record Lines(List<Entry> entries, int end) {}
+
     /** Every whole line, oldest first. */
     public List<Entry> read() throws IOException {
-        if (!Files.exists(file)) {
-            return List.of();
+        return readFrom(0).entries();
+    }
+
+    /** The whole lines from that offset on. */
+    Lines readFrom(int offset) throws IOException {
+        if (!Files.exists(file) || (offset > 0 && Files.size(file) == offset)) {
+            return new Lines(List.of(), offset);
         }
-        String text = new String(StoredFile.bytes(file), StandardCharsets.UTF_8);
-        String whole = text.substring(0, text.lastIndexOf('\n') + 1);
+        byte[] bytes = StoredFile.bytes(file);
+        int end = bytes.length;
+        while (end > 0 && bytes[end - 1] != '\n') {
+            end--;
+        }
+        int start = Math.min(offset, end);
         List<Entry> entries = new ArrayList<>();
-        whole.lines().forEach(line -> Entry.parse(line).ifPresent(entries::add));
-        return entries;
+        new String(bytes, start, end - start, StandardCharsets.UTF_8)
+                .lines()
+                .forEach(line -> Entry.parse(line).ifPresent(entries::add));
+        return new Lines(entries, end);
     }
 
     /** Appends one line and sees it on the disk. */

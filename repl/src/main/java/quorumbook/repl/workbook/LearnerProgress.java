@@ -2,6 +2,8 @@ package quorumbook.repl.workbook;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,45 +22,54 @@ import quorumbook.repl.workbook.quiz.QuizAnswer;
 final class LearnerProgress {
     private final Optional<Journal> journal;
     private final Screen screen;
-    private final Standing standing;
+    private final Standing standing = Standing.of(List.of());
     private final Queue<Journal.Entry> unwritten = new ArrayDeque<>();
+
+    /** This workbook's entries that are in the standing already, and are skipped when they are read back. */
+    private final List<Journal.Entry> notReadBack = new ArrayList<>();
+
+    private int offset;
+    private Optional<String> openLesson = Optional.empty();
     private boolean troubled;
 
-    private LearnerProgress(Optional<Journal> journal, Screen screen, Standing standing) {
+    private LearnerProgress(Optional<Journal> journal, Screen screen) {
         this.journal = journal;
         this.screen = screen;
-        this.standing = standing;
     }
 
     /** Without a journal it remembers as long as it lives. */
     static LearnerProgress of(Optional<Journal> journal, Screen screen) {
-        if (journal.isEmpty()) {
-            return new LearnerProgress(journal, screen, Standing.of(java.util.List.of()));
-        }
         try {
-            return new LearnerProgress(
-                    journal, screen, Standing.of(journal.get().read()));
+            LearnerProgress progress = new LearnerProgress(journal, screen);
+            progress.readNewEntries();
+            return progress;
         } catch (IOException e) {
             screen.show(Page.of(Span.warning(Message.of(
                     "Your progress cannot be read ({0}); starting without it.", String.valueOf(e.getMessage())))));
-            return new LearnerProgress(Optional.empty(), screen, Standing.of(java.util.List.of()));
+            return new LearnerProgress(Optional.empty(), screen);
         }
     }
 
+    /** Includes what other workbooks and the tests of an IDE have written until now. */
     Standing standing() {
-        return standing;
-    }
-
-    /** With what has passed in an IDE since the journal was read. */
-    Standing currentStanding() {
         try {
-            if (journal.isPresent()) {
-                standing.addNewIdePasses(journal.get().read());
-            }
+            readNewEntries();
         } catch (IOException e) {
             LoggerFactory.getLogger(LearnerProgress.class).debug("The journal was not read again.", e);
         }
         return standing;
+    }
+
+    private void readNewEntries() throws IOException {
+        if (journal.isPresent()) {
+            Journal.Lines lines = journal.get().readFrom(offset);
+            offset = lines.end();
+            for (Journal.Entry entry : lines.entries()) {
+                if (!notReadBack.remove(entry)) {
+                    standing.add(entry);
+                }
+            }
+        }
     }
 
     /** A check has come to that report. */
@@ -85,19 +96,24 @@ final class LearnerProgress {
 
     /** Earlier releases resume at the lesson of the last line. So the line names the open lesson, and its words the question's. */
     void answered(QuizAnswer answer) {
-        write(new Journal.Entry(answer.at(), QuizAnswer.KIND, standing.latest().orElse(""), answer.words()));
+        write(new Journal.Entry(
+                answer.at(), QuizAnswer.KIND, openLesson.or(standing::latest).orElse(""), answer.words()));
     }
 
     void write(String kind, LessonId lesson, String words) {
+        if (kind.equals("opened")) {
+            openLesson = Optional.of(lesson.toString());
+        }
         write(Standing.entry(kind, lesson.toString(), words));
     }
 
     /** What could not be written before is written first, in its order: a disk that is full is not so for ever. */
     private void write(Journal.Entry entry) {
-        standing.add(entry);
+        standing().add(entry);
         if (journal.isEmpty()) {
             return;
         }
+        notReadBack.add(entry);
         unwritten.add(entry);
         try {
             while (!unwritten.isEmpty()) {

@@ -3,18 +3,21 @@ package quorumbook.repl.workbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
-import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.input.DeclaredNames;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -23,19 +26,26 @@ import quorumbook.repl.page.Span;
 /**
  * The imports, methods, types and variables that the learner has defined in each lesson. They are stored as
  * {@code TRACK/NAME.jsh}, and defined again when the lesson is next used, also after a restart. A stage of a
- * project has those of the stage before, until the learner changes one.
+ * project has those of the stage before, until the learner changes one. If another workbook has changed the file, only this one's
+ * changes are applied to it.
  */
 public final class LessonDefinitions {
-    private final Optional<Path> folder;
+    private final Optional<LessonFiles> files;
     private final Function<LessonId, Optional<LessonId>> stageBefore;
     private final Interpreters interpreters;
     private final Screen screen;
-    private final Map<LessonId, List<String>> byLesson = new HashMap<>();
+    private final Map<LessonId, Known> byLesson = new HashMap<>();
 
     /** The lesson whose definitions are known to be in the Java session. */
     private Optional<LessonId> restored = Optional.empty();
 
+    /** That lesson's definitions in the session. Its file may also have those of another workbook. */
+    private List<String> inSession = List.of();
+
     private boolean hasWarned;
+
+    /** A lesson's definitions, for as long as its file has that text. After a failed write they are newer than the text. */
+    private record Known(Optional<String> text, List<String> definitions) {}
 
     /** @param folder empty if nothing is to be stored */
     LessonDefinitions(
@@ -44,7 +54,7 @@ public final class LessonDefinitions {
             Interpreters interpreters,
             Screen screen) {
         this.stageBefore = stageBefore;
-        this.folder = folder;
+        this.files = folder.map(LessonFiles::new);
         this.interpreters = interpreters;
         this.screen = screen;
     }
@@ -62,36 +72,35 @@ public final class LessonDefinitions {
                 : stageBefore.apply(lesson).flatMap(this::origin);
     }
 
-    /** Saves the code to a new file, unless it is blank, and leaves the lesson without definitions. Returns that file. */
+    /** Saves the code to a numbered file, unless it is blank, and leaves the lesson without definitions. Returns that file. */
     Optional<Path> setAside(LessonId lesson, String code) throws IOException {
-        Optional<Path> backup = file(lesson)
-                .filter(any -> !code.isBlank())
-                .flatMap(own -> Stream.iterate(1, number -> number + 1)
-                        .map(number -> own.resolveSibling(lesson.name() + "." + number + ".jsh"))
-                        .filter(each -> !Files.exists(each))
-                        .findFirst());
-        if (backup.isPresent()) {
-            AtomicFiles.writeDurably(backup.get(), code);
+        List<Path> backup = new ArrayList<>();
+        if (files.isPresent() && !code.isBlank()) {
+            files.get().locked(() -> backup.add(files.get().keepCopy(lesson, code)));
         }
-        byLesson.put(lesson, List.of());
-        return backup;
+        change(lesson, List.of(), List.of());
+        return backup.stream().findFirst();
     }
 
     /** Defines those that the session lacks, or that another lesson has replaced. */
     void restore(LessonId lesson) {
+        if (restored.equals(Optional.of(lesson))) {
+            return;
+        }
+        List<String> own = stored(lesson);
         if (areWaiting(lesson)) {
             List<String> known = interpreters.definitions();
-            List<String> own = of(lesson);
             origin(lesson).ifPresent(this::restoreSources);
             own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);
             interpreters.prefer(own);
         }
+        inSession = own;
         restored = Optional.of(lesson);
     }
 
     private void restoreSources(LessonId lesson) {
         try {
-            if (folder.isPresent()) {
+            if (files.isPresent()) {
                 new DefinitionSources(file(lesson).orElseThrow()).restore(interpreters.files());
             }
         } catch (IOException e) {
@@ -100,19 +109,26 @@ public final class LessonDefinitions {
     }
 
     List<String> of(LessonId lesson) {
+        return restored.equals(Optional.of(lesson)) ? inSession : stored(lesson);
+    }
+
+    private List<String> stored(LessonId lesson) {
         return origin(lesson).map(this::own).orElse(List.of());
     }
 
     private List<String> own(LessonId lesson) {
-        if (!byLesson.containsKey(lesson) && file(lesson).filter(Files::exists).isPresent()) {
-            try {
-                String text = StoredFile.text(file(lesson).orElseThrow());
-                byLesson.put(lesson, new InputReader(interpreters::isUnfinished).split(text));
-            } catch (IOException e) {
-                warn(Texts.of("Your Java definitions of this lesson cannot be read ({0}).", e));
+        try {
+            Optional<String> text =
+                    files.isEmpty() ? Optional.empty() : files.get().read(lesson);
+            Known known = byLesson.get(lesson);
+            if (known == null || (text.isPresent() && !known.text().equals(text))) {
+                byLesson.put(
+                        lesson, new Known(text, new InputReader(interpreters::isUnfinished).split(text.orElse(""))));
             }
+        } catch (IOException e) {
+            warn(Texts.of("Your Java definitions of this lesson cannot be read ({0}).", e));
         }
-        return byLesson.getOrDefault(lesson, List.of());
+        return Optional.ofNullable(byLesson.get(lesson)).map(Known::definitions).orElse(List.of());
     }
 
     /** Takes note of what an input has defined, and forgets what it has replaced. */
@@ -121,20 +137,69 @@ public final class LessonDefinitions {
         List<String> now = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
                 .toList();
-        if (!now.equals(before)) {
-            byLesson.put(lesson, now);
+        List<String> typed =
+                now.stream().filter(each -> isWrittenIn(java, each)).toList();
+        if (!now.equals(before) || !typed.isEmpty()) {
+            change(lesson, now, typed);
         }
+    }
+
+    /** @param typed those that were entered just now, even if the session had them already */
+    private void change(LessonId lesson, List<String> now, List<String> typed) {
+        List<String> before = of(lesson);
+        inSession = now;
         try {
-            if (folder.isPresent() && !now.equals(before)) {
-                AtomicFiles.write(file(lesson).orElseThrow(), InputReader.write(now));
-            }
-            // The same definitions may have moved to other lines.
-            if (folder.isPresent() && now.stream().anyMatch(each -> isWrittenIn(java, each))) {
-                new DefinitionSources(file(lesson).orElseThrow()).store(interpreters.files(), now);
+            if (files.isPresent()) {
+                files.get().locked(() -> store(lesson, before, typed));
+                return;
             }
         } catch (IOException e) {
             warn(Texts.of("Your Java definitions cannot be stored ({0}). They last until you leave.", e.getMessage()));
         }
+        if (!now.equals(before)) {
+            byLesson.put(
+                    lesson, new Known(Optional.ofNullable(byLesson.get(lesson)).flatMap(Known::text), now));
+        }
+    }
+
+    private void store(LessonId lesson, List<String> before, List<String> typed) throws IOException {
+        // This throws for a file that cannot be read, which must not be replaced.
+        Optional<String> unused = files.orElseThrow().read(lesson);
+        List<String> stored = stored(lesson);
+        List<String> next = stored.equals(before) ? inSession : merged(lesson, stored, before, typed);
+        if (!next.equals(stored)) {
+            String text = InputReader.write(next);
+            AtomicFiles.write(file(lesson).orElseThrow(), text);
+            byLesson.put(lesson, new Known(Optional.of(text), next));
+        }
+        // The same definitions may have moved to other lines.
+        if (!typed.isEmpty()) {
+            storeSources(lesson, next);
+        }
+    }
+
+    private void storeSources(LessonId lesson, List<String> definitions) {
+        try {
+            new DefinitionSources(file(lesson).orElseThrow()).store(interpreters.files(), definitions);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(LessonDefinitions.class).warn("The copies of opened files are not stored.", e);
+        }
+    }
+
+    /** If both workbooks have defined the same name, the later definition wins, and the file is copied first. */
+    private List<String> merged(LessonId lesson, List<String> stored, List<String> before, List<String> typed)
+            throws IOException {
+        List<String> next = new ArrayList<>(stored);
+        next.removeIf(each -> typed.contains(each) || (before.contains(each) && !inSession.contains(each)));
+        Set<String> names =
+                typed.stream().flatMap(each -> DeclaredNames.of(each).stream()).collect(Collectors.toSet());
+        if (next.stream().anyMatch(each -> !Collections.disjoint(DeclaredNames.of(each), names))) {
+            screen.happened(Page.of(Span.warning(Texts.of(
+                    "This replaces a definition that you made in another workbook. The earlier code is saved as {0}.",
+                    files.orElseThrow().keepCopy(lesson, InputReader.write(stored))))));
+        }
+        next.addAll(typed);
+        return DeclaredNames.withoutReplaced(next, true);
     }
 
     /** The compiler adds a missing semicolon to a definition's source. */
@@ -150,6 +215,6 @@ public final class LessonDefinitions {
     }
 
     private Optional<Path> file(LessonId lesson) {
-        return folder.map(root -> root.resolve(lesson.track()).resolve(lesson.name() + ".jsh"));
+        return files.map(each -> each.file(lesson));
     }
 }

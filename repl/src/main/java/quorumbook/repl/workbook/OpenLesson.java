@@ -114,8 +114,21 @@ public final class OpenLesson {
     void saveFiles() {
         Map<String, String> files = readableFiles();
         if (!files.isEmpty()) {
-            data.unfinished().save(id(), InputReader.write(FilesInJava.written(files)));
+            saveUnfinished(FilesInJava.written(files));
         }
+    }
+
+    /** The inputs are restored with the journal's last seed, and another workbook may have opened the lesson with another. */
+    private void saveUnfinished(List<String> inputs) {
+        if (data.progress()
+                .standing()
+                .lesson(id().toString())
+                .filter(last -> last.seed() != seed)
+                .isPresent()) {
+            note("opened", Long.toString(seed));
+            note("step", Integer.toString(reading.step()));
+        }
+        data.unfinished().save(id(), InputReader.write(inputs));
     }
 
     /** An unreadable folder must not keep the learner in this lesson. It stays on the disk. */
@@ -240,7 +253,7 @@ public final class OpenLesson {
                     data.unfinished().archive(id());
                 }
                 savedInputs = typed.size();
-                data.unfinished().save(id(), InputReader.write(Waits.between(typed)));
+                saveUnfinished(Waits.between(typed));
                 if (isSolved) {
                     data.unfinished().archive(id());
                 }

@@ -33,7 +33,7 @@ public final class Quizzes {
 
     /** Questions may give an exercise away, so they wait for its pass. Those of a lesson without one wait until it is opened. */
     public boolean isUnlocked(LessonId lesson) {
-        return isUnlocked(lesson, data.progress().currentStanding());
+        return isUnlocked(lesson, data.progress().standing());
     }
 
     private boolean isUnlocked(LessonId lesson, Standing standing) {
@@ -68,7 +68,7 @@ public final class Quizzes {
 
     /** The first unlocked lesson that has a question without any answer. */
     public Optional<LessonId> firstUnanswered() {
-        Standing standing = data.progress().currentStanding();
+        Standing standing = data.progress().standing();
         Set<Item> answered =
                 schedule().stream().flatMap(entry -> item(entry).stream()).collect(Collectors.toSet());
         return book.syllabus().lessons().stream()

@@ -1,23 +1,20 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.file.StoredFile;
 
 /** The submission with which each exercise passed last: a file for each, so that it can be handed in at any time. */
 public final class Solutions {
-    private final Optional<Path> folder;
+    private final Optional<LessonFiles> files;
     /** What is in no file: there is no folder, or it could not be written. */
     private final Map<LessonId, String> unwritten = new HashMap<>();
 
     private Solutions(Optional<Path> folder) {
-        this.folder = folder;
+        this.files = folder.map(LessonFiles::new);
     }
 
     /** Those in that folder, which need not exist; without one they are remembered as long as this lives. */
@@ -26,15 +23,15 @@ public final class Solutions {
     }
 
     /**
-     * Takes the place of the one before.
+     * Takes the place of the one before. If this workbook did not write that one, a copy of it stays.
      *
      * @throws IOException if it could not be written: it is remembered, and written with the next
      */
     public void keep(LessonId exercise, String submission) throws IOException {
         unwritten.put(exercise, submission);
-        if (folder.isPresent()) {
+        if (files.isPresent()) {
             for (Map.Entry<LessonId, String> each : Map.copyOf(unwritten).entrySet()) {
-                AtomicFiles.writeDurably(file(folder.get(), each.getKey()), each.getValue());
+                files.get().locked(() -> files.get().replace(each.getKey(), each.getValue()));
                 unwritten.remove(each.getKey());
             }
         }
@@ -43,11 +40,8 @@ public final class Solutions {
     /** Empty if the exercise has not passed. */
     public Optional<String> of(LessonId exercise) throws IOException {
         Optional<String> remembered = Optional.ofNullable(unwritten.get(exercise));
-        Optional<Path> file = folder.map(each -> file(each, exercise)).filter(Files::exists);
-        return remembered.isPresent() || file.isEmpty() ? remembered : Optional.of(StoredFile.text(file.get()));
-    }
-
-    private static Path file(Path folder, LessonId exercise) {
-        return folder.resolve(exercise.track()).resolve(exercise.name() + ".jsh");
+        return remembered.isPresent() || files.isEmpty()
+                ? remembered
+                : files.get().read(exercise);
     }
 }

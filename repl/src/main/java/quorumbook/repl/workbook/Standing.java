@@ -14,7 +14,6 @@ import quorumbook.repl.workbook.quiz.QuizAnswer;
 public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
-    private final Set<Journal.Entry> idePasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
     private Optional<String> latest = Optional.empty();
     private boolean followsCorePath;
@@ -68,12 +67,6 @@ public final class Standing {
         return new Journal.Entry(Instant.now(), kind, lesson, words);
     }
 
-    void addNewIdePasses(List<Journal.Entry> journal) {
-        journal.stream()
-                .filter(entry -> IdePasses.isOne(entry) && !idePasses.contains(entry))
-                .forEachOrdered(this::add);
-    }
-
     void add(Journal.Entry entry) {
         if (entry.kind().equals(QuizAnswer.KIND)) {
             QuizAnswer.parse(entry.at(), entry.words()).ifPresent(quizAnswers::add);
@@ -81,9 +74,7 @@ public final class Standing {
         }
         Lesson was = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
         lessons.put(entry.lesson(), after(was, entry));
-        if (IdePasses.isOne(entry)) {
-            idePasses.add(entry);
-        } else {
+        if (!IdePasses.isOne(entry)) {
             latest = Optional.of(entry.lesson());
         }
         if (entry.kind().equals("path")) {

@@ -1,79 +1,87 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import quorumbook.labs.io.AtomicFiles;
+import java.util.Set;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.file.FolderLock;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /** The inputs of each exercise's unfinished attempt, stored as {@code TRACK/NAME.jsh} for {@code /restore}. */
 final class UnfinishedAttempts {
-    private final Optional<Path> folder;
+    private final Optional<LessonFiles> files;
     private final Screen screen;
-    private final Map<LessonId, String> inMemory = new HashMap<>();
+
+    /** What this workbook has last read or saved. */
+    private final Map<LessonId, String> known = new HashMap<>();
+
+    private final Set<LessonId> unwritten = new HashSet<>();
+    private final Set<LessonId> toldOfOtherWorkbook = new HashSet<>();
     private boolean hasWarned;
 
     /** @param folder empty if nothing is to be stored */
     UnfinishedAttempts(Optional<Path> folder, Screen screen) {
-        this.folder = folder;
+        this.files = folder.map(LessonFiles::new);
         this.screen = screen;
     }
 
     Optional<String> of(LessonId lesson) {
-        if (!inMemory.containsKey(lesson)) {
-            withFile(lesson, file -> {
-                if (Files.exists(file)) {
-                    inMemory.put(lesson, StoredFile.text(file));
-                }
-            });
+        try {
+            if (files.isPresent() && !unwritten.contains(lesson)) {
+                known.put(lesson, files.get().read(lesson).orElse(""));
+            }
+        } catch (IOException e) {
+            warn(e);
         }
-        return Optional.ofNullable(inMemory.get(lesson)).filter(text -> !text.isBlank());
+        return Optional.ofNullable(known.get(lesson)).filter(text -> !text.isBlank());
     }
 
     void save(LessonId lesson, String inputs) {
-        inMemory.put(lesson, inputs);
-        withFile(lesson, file -> AtomicFiles.write(file, inputs));
+        change(lesson, inputs, () -> files.orElseThrow().replace(lesson, inputs));
     }
 
     /** Stops offering the inputs. Their file stays as {@code NAME.previous.jsh}. */
     void archive(LessonId lesson) {
-        inMemory.put(lesson, "");
-        withFile(lesson, file -> {
-            if (Files.isRegularFile(file)) {
-                Files.move(
-                        file,
-                        file.resolveSibling(lesson.name() + ".previous.jsh"),
-                        StandardCopyOption.REPLACE_EXISTING);
-            }
-        });
+        change(lesson, "", () -> files.orElseThrow().rename(lesson, lesson.name() + ".previous.jsh"));
     }
 
-    private interface FileAction {
-        void apply(Path file) throws IOException;
-    }
-
-    private void withFile(LessonId lesson, FileAction action) {
+    private void change(LessonId lesson, String inputs, FolderLock.Action write) {
+        Optional<String> before =
+                unwritten.contains(lesson) ? Optional.empty() : Optional.ofNullable(known.get(lesson));
+        boolean isAlsoOpenElsewhere = before.isPresent()
+                && of(lesson).filter(stored -> !stored.equals(before.get())).isPresent();
+        known.put(lesson, inputs);
+        unwritten.add(lesson);
+        if (files.isEmpty()) {
+            return;
+        }
         try {
-            if (folder.isPresent()) {
-                action.apply(folder.get().resolve(lesson.track()).resolve(lesson.name() + ".jsh"));
+            files.get().locked(write);
+            unwritten.remove(lesson);
+            if (isAlsoOpenElsewhere && toldOfOtherWorkbook.add(lesson)) {
+                screen.happened(Page.of(Span.faint(Message.of(
+                        "This exercise is also in use in another workbook. Later, /restore runs the lines of the workbook in which you typed last. The lines of the other one are kept in {0}.",
+                        files.get().file(lesson).getParent()))));
             }
         } catch (IOException e) {
-            if (!hasWarned) {
-                hasWarned = true;
-                screen.happened(Page.of(Span.warning(Message.of(
-                        "Your unfinished attempt cannot be read or stored ({0}). /save FILE writes it elsewhere.",
-                        Submission.why(e)))));
-            }
+            warn(e);
+        }
+    }
+
+    private void warn(IOException e) {
+        if (!hasWarned) {
+            hasWarned = true;
+            screen.happened(Page.of(Span.warning(Message.of(
+                    "Your unfinished attempt cannot be read or stored ({0}). /save FILE writes it elsewhere.",
+                    Submission.why(e)))));
         }
     }
 }

@@ -77,7 +77,7 @@ public final class Workbook implements AutoCloseable {
     }
 
     public Standing standing() {
-        return data.progress().currentStanding();
+        return data.progress().standing();
     }
 
     /** @param clock decides which questions are due */

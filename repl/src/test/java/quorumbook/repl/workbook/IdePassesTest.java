@@ -21,10 +21,10 @@ class IdePassesTest {
         progress.write("opened", LessonId.of("zookeeper/tree"), "7");
 
         IdePasses.record(journal, LessonId.of("zookeeper/lock"));
-        progress.currentStanding();
+        progress.standing();
 
         Standing.Lesson passed = new Standing.Lesson(0, 0, Standing.Mark.PASSED, 1, 0);
-        assertThat(progress.currentStanding().lesson("zookeeper/lock")).contains(passed);
+        assertThat(progress.standing().lesson("zookeeper/lock")).contains(passed);
         assertThat(Standing.of(journal.read()).lesson("zookeeper/lock")).contains(passed);
         assertThat(Standing.of(journal.read()).latest()).contains("zookeeper/tree");
     }

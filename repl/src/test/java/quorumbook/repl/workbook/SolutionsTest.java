@@ -25,6 +25,7 @@ class SolutionsTest {
 
         assertThat(Solutions.in(Optional.of(folder)).of(TREE)).contains("two");
         assertThat(Solutions.in(Optional.of(folder)).of(LOCK)).isEmpty();
+        assertThat(folder.resolve("zookeeper/tree.1.jsh")).hasContent("one");
     }
 
     @Test

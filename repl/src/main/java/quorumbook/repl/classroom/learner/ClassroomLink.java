@@ -83,7 +83,6 @@ public final class ClassroomLink implements AutoCloseable {
             Membership membership = file.all().stream()
                     .filter(each -> each.matches(invitation, name))
                     .findFirst()
-                    .map(each -> each.joiningAt(invitation))
                     .orElseGet(() -> new Membership(
                             invitation.toString(),
                             name,
@@ -93,8 +92,7 @@ public final class ClassroomLink implements AutoCloseable {
                             Map.of(),
                             Optional.of(Set.of()),
                             Optional.empty()));
-            file.save(membership);
-            joined = connect(membership);
+            joined = connect(file.update(membership, each -> each.joiningAt(invitation)));
             connection = latest.orElseThrow();
         }
         return await(connection, joined, "Joining continues in the background, until you /leave.");

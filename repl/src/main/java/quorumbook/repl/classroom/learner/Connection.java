@@ -168,6 +168,8 @@ final class Connection {
 
     private void sendOutbox(ClassroomClient client, List<String> stored, List<Outcome> refusals)
             throws IOException, InterruptedException {
+        // Another workbook may have sent or replaced a submission. An older one must not follow it.
+        update(UnaryOperator.identity());
         for (Map.Entry<String, String> each : new TreeMap<>(membership.outbox()).entrySet()) {
             try {
                 client.handIn(each.getKey(), each.getValue());
@@ -202,8 +204,7 @@ final class Connection {
     /** A stopped connection writes nothing more, since a newer one may own the same entry. */
     private synchronized void update(UnaryOperator<Membership> change) {
         if (!stopped) {
-            membership = change.apply(membership);
-            file.save(membership);
+            membership = file.update(membership, change);
         }
     }
 

@@ -59,11 +59,14 @@ record Membership(
         return new Membership(invitation, name, token, state, id, outbox, handedIn, dueDates);
     }
 
+    Membership withOutbox(Map<String, String> next) {
+        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates);
+    }
+
     Membership withQueued(Map<String, String> submissions) {
         Map<String, String> next = new HashMap<>(outbox);
         next.putAll(submissions);
-        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates)
-                .withHandedIn(submissions.keySet());
+        return withOutbox(next).withHandedIn(submissions.keySet());
     }
 
     Membership withHandedIn(Set<String> exercises) {
@@ -81,6 +84,6 @@ record Membership(
     Membership withoutQueued(String exercise, String text) {
         Map<String, String> next = new HashMap<>(outbox);
         next.remove(exercise, text);
-        return new Membership(invitation, name, token, state, lastMessage, next, handedIn, dueDates);
+        return withOutbox(next);
     }
 }

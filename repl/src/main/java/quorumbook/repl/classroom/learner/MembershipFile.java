@@ -5,10 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.file.FolderLock;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -48,20 +51,42 @@ final class MembershipFile {
         return known;
     }
 
-    /** Never replaces a file that it cannot read: that one may hold tokens, or come from a newer release. */
-    synchronized void save(Membership membership) {
-        known = with(known, membership);
+    /**
+     * Applies the change to the stored entry, which another workbook may have changed. Never replaces a file that it cannot read:
+     * that one may hold tokens, or come from a newer release.
+     *
+     * @return the changed membership, with the stored outbox
+     */
+    synchronized Membership update(Membership own, UnaryOperator<Membership> change) {
+        Membership changed = change.apply(own);
+        known = with(known, changed);
         if (file.isEmpty()) {
-            return;
+            return changed;
         }
         try {
-            // Another workbook may have changed other entries.
-            known = with(stored().orElse(known), membership);
-            Json.writeFile(file.get(), new Content(known));
+            FolderLock.holding(
+                    Objects.requireNonNull(file.get().toAbsolutePath().getParent()), () -> {
+                        List<Membership> stored = stored().orElse(known);
+                        // After a failed write the entry lacks earlier changes of this workbook.
+                        known = with(
+                                stored,
+                                find(stored, own)
+                                        .filter(any -> !failing)
+                                        .map(change)
+                                        .orElse(changed));
+                        Json.writeFile(file.get(), new Content(known));
+                    });
             failing = false;
         } catch (IOException e) {
             warn(e);
         }
+        return changed.withOutbox(find(known, own).orElse(changed).outbox());
+    }
+
+    private static Optional<Membership> find(List<Membership> memberships, Membership like) {
+        return memberships.stream()
+                .filter(each -> each.token().equals(like.token()))
+                .findFirst();
     }
 
     private Optional<List<Membership>> stored() throws IOException {
@@ -74,11 +99,8 @@ final class MembershipFile {
         List<Membership> next = new ArrayList<>(memberships);
         next.removeIf(each -> each.token().equals(latest.token()));
         // Another workbook with the same membership may have handed in meanwhile.
-        next.add(latest.withHandedIn(memberships.stream()
-                .filter(each -> each.token().equals(latest.token()))
-                .findFirst()
-                .flatMap(Membership::handedIn)
-                .orElse(Set.of())));
+        next.add(latest.withHandedIn(
+                find(memberships, latest).flatMap(Membership::handedIn).orElse(Set.of())));
         return next;
     }
 

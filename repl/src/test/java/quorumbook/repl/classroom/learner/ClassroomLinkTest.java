@@ -158,6 +158,20 @@ class ClassroomLinkTest {
     }
 
     @Test
+    void anotherWorkbookNeitherDropsAnUnsentSubmissionNorBringsBackASentOne() throws IOException {
+        Files.copy(Fixtures.HOME.resolve("repl/src/test/resources/classroom-1/classes.json"), file());
+        MembershipFile first = new MembershipFile(Optional.of(file()), screen);
+        MembershipFile second = new MembershipFile(Optional.of(file()), screen);
+        Membership atStart = first.all().get(0);
+
+        first.update(atStart, each -> each.withoutQueued(TREE, "zk ls /\n").withQueued(Map.of("kafka/acks", "work")));
+        Membership updated = second.update(atStart, each -> each.withLastMessage(4));
+
+        assertThat(updated.outbox()).isEqualTo(Map.of("kafka/acks", "work"));
+        assertThat(first.all()).containsExactly(updated);
+    }
+
+    @Test
     void aFileOfVersionOneIsRead() {
         Path stored = Fixtures.HOME.resolve("repl/src/test/resources/classroom-1/classes.json");
 

@@ -1,0 +1,36 @@
+package quorumbook.repl.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Lets one process at a time read and then replace the files of a folder. It locks the empty file {@code .lock} there. */
+public final class FolderLock {
+    private FolderLock() {}
+
+    @FunctionalInterface
+    public interface Action {
+        void run() throws IOException;
+    }
+
+    /** Synchronized, because a second file lock in one JVM throws. The action must not take the same lock again. */
+    public static synchronized void holding(Path folder, Action action) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
+        // An interrupt closes the channel, and what was typed before Ctrl-C must still be saved.
+        boolean interrupted = Thread.interrupted();
+        try (FileChannel channel =
+                        FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock lock = channel.lock()) {
+            action.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package quorumbook.repl.workbook;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.FolderLock;
+import quorumbook.repl.file.StoredFile;
+
+/**
+ * A folder with a file {@code TRACK/NAME.jsh} for each lesson, which several workbooks may share. Code that would otherwise be
+ * lost is kept beside it, as {@code NAME.1.jsh} and so on.
+ */
+final class LessonFiles {
+    private final Path folder;
+
+    /** What this workbook has put into each file. */
+    private final Map<Path, String> own = new HashMap<>();
+
+    LessonFiles(Path folder) {
+        this.folder = folder;
+    }
+
+    Path file(LessonId lesson) {
+        return folder.resolve(lesson.track()).resolve(lesson.name() + ".jsh");
+    }
+
+    /** Another workbook may rename the file at any moment. */
+    Optional<String> read(LessonId lesson) throws IOException {
+        try {
+            return Files.exists(file(lesson)) ? Optional.of(StoredFile.text(file(lesson))) : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The methods below must be called with this lock. */
+    void locked(FolderLock.Action action) throws IOException {
+        FolderLock.holding(folder, action);
+    }
+
+    /** Replaces the lesson's file. It keeps a copy of what another workbook, or an earlier start, wrote there. */
+    void replace(LessonId lesson, String text) throws IOException {
+        Path file = file(lesson);
+        keepUnlessOwn(lesson, file, text);
+        AtomicFiles.writeDurably(file, text);
+        // Otherwise two workbooks that take turns would leave a copy for each input.
+        String earlier = own.put(file, text);
+        if (earlier != null && text.startsWith(earlier)) {
+            for (Path copy : copiesOf(lesson, earlier)) {
+                Files.delete(copy);
+            }
+        }
+    }
+
+    /** Renames the lesson's file, if it exists, and treats the target as {@link #replace} does. */
+    void rename(LessonId lesson, String name) throws IOException {
+        Path file = file(lesson);
+        Path target = file.resolveSibling(name);
+        if (Files.isRegularFile(file)) {
+            keepUnlessOwn(lesson, target, content(file));
+            Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
+            own.put(target, own.getOrDefault(file, ""));
+        }
+    }
+
+    /** Returns the numbered file that has this text. */
+    Path keepCopy(LessonId lesson, String text) throws IOException {
+        List<Path> same = copiesOf(lesson, text);
+        if (!same.isEmpty()) {
+            return same.get(0);
+        }
+        Path free = Stream.iterate(1, number -> number + 1)
+                .map(number -> file(lesson).resolveSibling(lesson.name() + "." + number + ".jsh"))
+                .filter(each -> !Files.exists(each))
+                .findFirst()
+                .orElseThrow();
+        return AtomicFiles.writeDurably(free, text);
+    }
+
+    private void keepUnlessOwn(LessonId lesson, Path file, String replacement) throws IOException {
+        if (Files.isRegularFile(file)) {
+            String text = content(file);
+            if (!text.equals(own.get(file)) && !replacement.startsWith(text)) {
+                keepCopy(lesson, text);
+            }
+        }
+    }
+
+    private List<Path> copiesOf(LessonId lesson, String text) throws IOException {
+        Path track = folder.resolve(lesson.track());
+        List<Path> same = new ArrayList<>();
+        if (Files.isDirectory(track)) {
+            Pattern numbered = Pattern.compile(Pattern.quote(lesson.name()) + "\\.\\d+\\.jsh");
+            try (Stream<Path> files = Files.list(track)) {
+                for (Path each : files.toList()) {
+                    if (numbered.matcher(String.valueOf(each.getFileName())).matches()
+                            && content(each).equals(text)) {
+                        same.add(each);
+                    }
+                }
+            }
+        }
+        return same;
+    }
+
+    /** A damaged file must not prevent saving. */
+    private static String content(Path file) throws IOException {
+        return new String(StoredFile.bytes(file), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Workbook;
+
+/** Two workbooks on one data folder. */
+class TwoWorkbooksIT {
+    @TempDir
+    Path folder;
+
+    private final AtomicLong seeds = new AtomicLong();
+    private final List<Terminal> open = new ArrayList<>();
+
+    private final class Terminal {
+        final CapturingScreen screen = new CapturingScreen("y", "y");
+        final Program program = Program.begin(
+                new Places(AtThePrompt.HOME, folder, folder.resolve("state" + seeds.incrementAndGet())),
+                RuntimeChoice.PROCESSES);
+        final Workbook workbook = new Workbook(
+                program,
+                Book.in(AtThePrompt.HOME),
+                screen,
+                Optional.of(Journal.at(folder.resolve("journal"))),
+                seeds::incrementAndGet,
+                program::clusters);
+        final PromptConversation prompt = new PromptConversation(workbook);
+
+        Terminal() {
+            open.add(this);
+            workbook.navigator().resume();
+        }
+
+        String type(String text) {
+            int before = screen.text().length();
+            prompt.submitAll(text);
+            return screen.text().substring(before);
+        }
+    }
+
+    @AfterEach
+    void closeAll() {
+        for (Terminal each : open) {
+            each.workbook.close();
+            each.program.close();
+        }
+        open.clear();
+    }
+
+    @Test
+    void theDefinitionsOfBothAreKept() throws IOException {
+        Terminal a = new Terminal();
+        Terminal b = new Terminal();
+        b.type("/goto compare-and-set\n1 + 1");
+        Path file = Files.writeString(folder.resolve("mine.jsh"), "int fromA() { return 1; }\n");
+        a.type("/goto compare-and-set\n/open " + file + "\nint dropped = 0;\nint both() { return 1; }");
+        b.type("int fromB() { return 2; }");
+        assertThat(b.type("int both() { return 2; }")).contains("another workbook", "compare-and-set.1.jsh");
+        a.type("int laterA() { return 3; }\n/drop dropped");
+        closeAll();
+
+        assertThat(new Terminal().type("1 + 1\n/list"))
+                .contains("fromA", "fromB", "laterA", "both() { return 2; }")
+                .doesNotContain("dropped", "both() { return 1; }");
+        Path definitions = folder.resolve("definitions/zookeeper");
+        assertThat(definitions.resolve("compare-and-set.1.jsh")).content().contains("both() { return 1; }");
+        assertThat(definitions.resolve("compare-and-set.jsh.opened/mine.jsh")).exists();
+    }
+
+    @Test
+    void anAttemptIsRestoredWithItsOwnValuesAndAPassCountsInBoth() {
+        Terminal a = new Terminal();
+        Terminal b = new Terminal();
+        a.type("/goto tree");
+        b.type("/goto tree");
+        String root = a.workbook.session().given().value("root");
+        a.type("zk create " + root + "/half");
+
+        Terminal later = new Terminal();
+        assertThat(later.type("/restore --verbose")).contains("Created " + root + "/half");
+
+        b.type("/open " + AtThePrompt.HOME.resolve("answers/zookeeper/tree/answer.jsh") + "\n/check");
+        assertThat(a.type("/progress")).contains("1 of ");
+        assertThat(a.type("/compare tree")).contains("Your solution", "zk deleteall");
+        assertThat(a.workbook.standing().lesson("zookeeper/tree"))
+                .isEqualTo(b.workbook.standing().lesson("zookeeper/tree"));
+    }
+}
