@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell script in a project of its own, with a JDK and a Maven that only say how they were called. */
@@ -90,6 +92,32 @@ class LauncherTest {
         assertThat(ended.out()).contains("quorumbook.repl.Main");
         assertThat(Files.readString(project.folder().resolve("maven-calls"))).startsWith("-o ");
         assertThat(project.run(Map.of()).err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            Quorumbook 1.2.0          [1/8]                               ~ building the parent (1 of 8)
+            Quorumbook: labs 1.2.0    [3/8]                               ~ building labs (3 of 8)
+            Quorumbook: the jars of a server, kafka-4 1.3.0-SNAPSHOT [6/8] ~ building the jars of a server, kafka-4 (6 of 8)
+            """)
+    @Timeout(60)
+    void namesTheModuleThatIsBeingBuilt(String ofMaven, String shown) throws Exception {
+        LaunchedProject.program(
+                temp.resolve("maven/bin/mvn"),
+                LaunchedProject.MAVEN + "echo '[INFO] Building " + ofMaven
+                        + "'\nuntil [ -f seen ]; do sleep 0.1; done\n");
+        project.write("pom.xml", "changed");
+        Process launcher = project.start(project.folder().resolve("quorumbook"), Map.of());
+        try {
+            assertThat(launcher.errorReader()
+                            .lines()
+                            .filter(line -> line.contains(" of 8"))
+                            .findFirst())
+                    .contains("  " + shown);
+        } finally {
+            project.write("seen", "");
+            LaunchedProject.ended(launcher);
+        }
     }
 
     @Test
