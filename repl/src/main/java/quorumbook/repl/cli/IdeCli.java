@@ -22,7 +22,7 @@ import quorumbook.repl.page.Span;
         name = "ide",
         description = "Write a Maven project with a class for each programming exercise.",
         mixinStandardHelpOptions = true,
-        footer = {"", "It adds what is missing, and never overwrites your files."})
+        footer = {"", "It adds what is missing, renews the libraries in pom.xml, and keeps your work."})
 final class IdeCli implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DIR", description = "The folder of the project.")
     private Path folder = Path.of("");
@@ -41,15 +41,7 @@ final class IdeCli implements Callable<Integer> {
         }
         try (Translator.Scope ignored = book.translator().selectForThread()) {
             IdeProject.Written written = project.write(book, Places.ofThisUser().home());
-            PlainScreen.ofStandardStreams()
-                    .show(Page.writing()
-                            .line(Span.good(Message.of(
-                                    "Solution classes in {0}: {1} written, {2} kept as they were.",
-                                    folder, written.created(), written.kept())))
-                            .line(
-                                    Span.plain(
-                                            "Open the folder in your IDE as a Maven project. Its README.md says how to check, debug and hand in."))
-                            .done());
+            PlainScreen.ofStandardStreams().show(summary(written));
             return 0;
         } catch (IOException e) {
             throw Usage.wrong(
@@ -58,5 +50,25 @@ final class IdeCli implements Callable<Integer> {
                             .text(Message.of(
                                     "Cannot write {0} ({1}). Name another folder.", folder, Submission.why(e))));
         }
+    }
+
+    private Page summary(IdeProject.Written written) {
+        Page.Writing page = Page.writing()
+                .line(Span.good(Message.of(
+                        "Solution classes in {0}: {1} written, {2} kept as they were.",
+                        folder, written.created(), written.kept())));
+        switch (written.pom()) {
+            case UNCHANGED -> {}
+            case UPDATED ->
+                page.line(Span.good("The client libraries in pom.xml were renewed. Reload the project in your IDE."));
+            case NOT_POSSIBLE ->
+                page.line(
+                        Span.warning(
+                                "The client libraries in pom.xml were not renewed, because its profiles \"installed\" and \"downloaded\" could not be read. If the project does not compile, rename pom.xml and run this command again."));
+        }
+        return page.line(
+                        Span.plain(
+                                "Open the folder in your IDE as a Maven project. Its README.md says how to check, debug and hand in."))
+                .done();
     }
 }

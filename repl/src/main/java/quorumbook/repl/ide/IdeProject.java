@@ -23,7 +23,6 @@ import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.StarterMark;
 import quorumbook.repl.runtime.ClassPaths;
-import quorumbook.repl.workbook.Reading;
 
 /** A Maven project with a class and a test for each exercise that has a starter. */
 public record IdeProject(Path folder) {
@@ -31,7 +30,7 @@ public record IdeProject(Path folder) {
     private static final Pattern PLACEHOLDER = Pattern.compile("@(\\w+)@");
 
     /** How many solution classes were written, and how many were there already. */
-    public record Written(int created, int kept) {}
+    public record Written(int created, int kept, PomUpdate pom) {}
 
     /** The project that has this file among its sources. */
     public static Optional<IdeProject> around(Path file) {
@@ -49,12 +48,12 @@ public record IdeProject(Path folder) {
         return Files.exists(folder.resolve("pom.xml")) && !exists() && !Files.exists(folder.resolve(WORKBOOK));
     }
 
-    /** Only the files in this folder are ever replaced. They hold paths and addresses of this machine. */
+    /** Only the files in this folder are ever replaced whole. They hold paths and addresses of this machine. */
     Path ours(String name) {
         return folder.resolve(".quorumbook").resolve(name);
     }
 
-    /** Adds the files that are missing, in the book's language. */
+    /** Adds the files that are missing, in the book's language, and renews the libraries in {@code pom.xml}. */
     public Written write(Book book, Path home) throws IOException {
         try (Translator.Scope ignored = book.translator().selectForThread()) {
             return writeFiles(book, home);
@@ -75,7 +74,9 @@ public record IdeProject(Path folder) {
         AtomicFiles.write(ours("class-path"), libraries.argumentFile());
         Map<String, String> values = new HashMap<>(libraries.pomValues());
         values.put("release", Integer.toString(book.syllabus().javaLevel()));
-        create("pom.xml", "pom", values);
+        PomUpdate pom = create("pom.xml", "pom", values)
+                ? PomUpdate.UNCHANGED
+                : PomUpdate.of(folder.resolve("pom.xml"), filled("pom.xml", "pom", values));
         create("README.md", "README", values);
         create(".gitignore", "gitignore", values);
         create("src/main/resources/simplelogger.properties", "simplelogger", values);
@@ -91,7 +92,7 @@ public record IdeProject(Path folder) {
                 .map(each -> each.folder() + each.name())
                 .distinct()
                 .count();
-        return new Written(created, (int) classes - created);
+        return new Written(created, (int) classes - created, pom);
     }
 
     /** Returns whether the class is new. Its other types come only with it, because the learner may have deleted them. */
@@ -117,7 +118,7 @@ public record IdeProject(Path folder) {
                                 .map(lab -> new SolutionClass(
                                         lab,
                                         book.translator().text(book.title(id)),
-                                        Reading.task(book.translator().lesson(book.lesson(id))),
+                                        book.translator().lesson(book.lesson(id)),
                                         starter)))
                         .stream())
                 .toList();
@@ -129,13 +130,17 @@ public record IdeProject(Path folder) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
+        String text = filled(name, template, values);
+        AtomicFiles.write(file, name.endsWith(JavaFile.SUFFIX) ? StarterMark.addTo(text) : text);
+        return true;
+    }
+
+    private static String filled(String name, String template, Map<String, String> values) throws IOException {
         try (InputStream in = Objects.requireNonNull(IdeProject.class.getResourceAsStream(template + ".txt"))) {
-            String text = PLACEHOLDER
+            return PLACEHOLDER
                     .matcher(translated(name, new String(in.readAllBytes(), StandardCharsets.UTF_8)))
                     .replaceAll(found -> Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
-            AtomicFiles.write(file, name.endsWith(JavaFile.SUFFIX) ? StarterMark.addTo(text) : text);
         }
-        return true;
     }
 
     private static String translated(String name, String template) {

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
@@ -15,6 +17,7 @@ import org.commonmark.renderer.html.HtmlRenderer;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Project;
+import quorumbook.lessons.Lesson;
 import quorumbook.repl.engine.ParsedMembers;
 import quorumbook.repl.engine.Preload;
 import quorumbook.repl.input.Language;
@@ -25,10 +28,11 @@ import quorumbook.repl.workbook.GraderLevel;
  * An exercise's starter as a class. Its methods and variables become instance members. The stages of a project share one
  * class, in a package of its own.
  *
- * @param task in Markdown
+ * @param lesson in the current language
  */
-record SolutionClass(Lab lab, String title, String task, String starter) {
+record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
     private static final Pattern METHOD = Pattern.compile("(?m)^(?!private|record)\\w[^=(\n]* (\\w+)\\(([^)]*)\\)");
+    private static final Pattern DATA_SOURCE = Pattern.compile("\\bDataSource (\\w+)[,)]");
 
     String packageName() {
         String track = identifier(lab.id().track().replace("-", ""));
@@ -105,6 +109,7 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
                 Map.entry("javadoc", javadoc()),
                 Map.entry("stageTask", project().isPresent() ? "/**\n" + javadoc() + "\n */\n" : ""),
                 Map.entry("members", members()),
+                Map.entry("database", database()),
                 Map.entry("calls", sampleCalls()),
                 Map.entry("tests", tests()),
                 Map.entry(
@@ -140,8 +145,42 @@ record SolutionClass(Lab lab, String title, String task, String starter) {
                 .stripTrailing();
     }
 
+    private TaskText task() {
+        return new TaskText(lesson, name() + "Solution", testName(), methodsToWrite());
+    }
+
+    /** Those with a TODO, or all if the starter is a program to repair. */
+    private List<String> methodsToWrite() {
+        List<MatchResult> methods = METHOD.matcher(starter).results().toList();
+        List<MatchResult> unfinished = methods.stream()
+                .filter(method ->
+                        starter.substring(method.end()).split("\n}", 2)[0].contains("TODO"))
+                .toList();
+        return (unfinished.isEmpty() ? methods : unfinished)
+                .stream().map(method -> method.group(1)).toList();
+    }
+
+    /** For {@code main}: an H2 database with the task's tables, under the name of the starter's parameter. */
+    private String database() {
+        Matcher parameter = DATA_SOURCE.matcher(starter);
+        if (!parameter.find()) {
+            return "";
+        }
+        return """
+                var %1$s = new org.h2.jdbcx.JdbcDataSource();
+                %1$s.setURL("jdbc:h2:mem:debug;DB_CLOSE_DELAY=-1");
+                try (var connection = %1$s.getConnection(); var statement = connection.createStatement()) {
+                %2$s}
+                """.formatted(
+                        parameter.group(1),
+                        task().sql().stream()
+                                .map(sql -> "    statement.execute(\"" + sql + "\");\n")
+                                .collect(Collectors.joining()))
+                .indent(8);
+    }
+
     private String javadoc() {
-        String markdown = "**" + title + "**\n\n" + task.replaceFirst("^#.*", "");
+        String markdown = "**" + title + "**\n\n" + task().markdown();
         String html = HtmlRenderer.builder()
                 .extensions(List.of(TablesExtension.create()))
                 .escapeHtml(true)

@@ -9,13 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Earlier;
@@ -122,8 +127,81 @@ class IdeProjectTest {
         Files.writeString(lock, "mine");
         Files.delete(lock.resolveSibling("MembershipSolution.java"));
 
-        assertThat(new IdeProject(folder).write(BOOK, HOME)).isEqualTo(new IdeProject.Written(1, (int) classes - 1));
+        assertThat(new IdeProject(folder).write(BOOK, HOME))
+                .isEqualTo(new IdeProject.Written(1, (int) classes - 1, PomUpdate.UNCHANGED));
         assertThat(lock).hasContent("mine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void writingAgainRenewsTheLibrariesAndKeepsTheLearnersChanges(String newline) throws IOException {
+        Path pom = folder.resolve("pom.xml");
+        String gson = "<dependency><groupId>g</groupId><artifactId>gson</artifactId></dependency>";
+        change(
+                pom,
+                "</dependencies>",
+                gson + "<!-- <dependency><groupId>installed</groupId></dependency> --></dependencies>");
+        change(pom, "<version>5.11.4<", "<version>5.12.0<");
+        change(pom, "\n", newline);
+        String current = Files.readString(pom);
+        // As the first release with a project wrote it: other versions, another place, no H2, and trimmed stack traces.
+        Files.writeString(
+                pom,
+                current.replaceAll("(slf4j-simple|kafka-clients)(-|</artifactId><version>)[\\d.]*\\d", "$1$20.1")
+                        .replaceAll("<(quorumbook.lib|exists|missing)>", "<$1>/old")
+                        .replaceAll(
+                                "(?s)\\s*<dependency>\\s*<groupId>[\\w.]+</groupId><artifactId>h2.*?</dependency>", "")
+                        .replace("<trimStackTrace>false", "<trimStackTrace>true"));
+        assertThat(pom).content().contains("kafka-clients-0.1").doesNotContain("h2database");
+
+        assertThat(new IdeProject(folder).write(BOOK, HOME).pom()).isEqualTo(PomUpdate.UPDATED);
+        assertThat(Files.readString(pom)).isEqualTo(current).contains("<trimStackTrace>false");
+    }
+
+    @Test
+    void aPomWithoutOurProfilesStaysAndIsReported() throws IOException {
+        Path pom = Files.writeString(folder.resolve("pom.xml"), "<project/>");
+
+        assertThat(new IdeProject(folder).write(BOOK, HOME).pom()).isEqualTo(PomUpdate.NOT_POSSIBLE);
+        assertThat(pom).hasContent("<project/>");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void noClassMentionsWhatOnlyThePromptHas(String language) throws IOException {
+        folder = temporary.resolve(language);
+        new IdeProject(folder).write(BOOK.withLanguage(language), HOME);
+        String commands = Stream.of(Command.values())
+                .filter(command -> !command.isSaved())
+                .map(command -> command.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining("|"));
+
+        for (String under : List.of(
+                "src/main/java/zookeeper", "src/main/java/kafka", "src/test/java/zookeeper", "src/test/java/kafka")) {
+            for (String file : sources(under)) {
+                assertThat(Files.readString(Path.of(file)).replaceAll("\n \\* ", " "))
+                        .as(file)
+                        .doesNotContainPattern("[\\s>]/(" + commands
+                                + ")\\b[^/]|Ctrl-C|\\bprompt\\b|it by hand|By hand|\\btry (it|them) here");
+            }
+        }
+    }
+
+    @Test
+    void aTaskHasTheTableAndTheQuestionsOfItsLesson() throws IOException {
+        String database = Files.readString(folder.resolve("src/main/java/kafka/DatabaseOffsetsSolution.java"));
+
+        assertThat(database.substring(0, database.indexOf("public class")))
+                .contains("CREATE TABLE totals (")
+                .doesNotContain("bank");
+        assertThat(database.substring(database.indexOf("void main")))
+                .contains("var database = ", "execute(\"CREATE TABLE totals (", "execute(\"INSERT INTO totals ")
+                .doesNotContain("seats");
+        assertThat(BOOK.lesson(LessonId.of("kafka/acks")).predictions())
+                .isNotEmpty()
+                .allSatisfy(question -> assertThat(folder.resolve("src/main/java/kafka/AcksSolution.java"))
+                        .content(StandardCharsets.UTF_8)
+                        .contains("/predict " + question.id()));
     }
 
     @Test

@@ -1,0 +1,98 @@
+package quorumbook.repl.ide;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.io.AtomicFiles;
+
+/**
+ * Renews what a project's {@code pom.xml} says about the installed libraries. It edits the text, because an XML library would not
+ * keep the learner's layout.
+ */
+public enum PomUpdate {
+    UNCHANGED,
+    UPDATED,
+    /** The file no longer has our profiles, or is not UTF-8. It stays as it is. */
+    NOT_POSSIBLE;
+
+    private static final List<String> PROFILES = List.of("installed", "downloaded");
+
+    /** A comment matches too, so that a dependency inside one is passed over. */
+    private static final Pattern DEPENDENCY = Pattern.compile("(?s)<!--.*?-->|\\s*+<dependency>.*?</dependency>");
+
+    /** @param fresh the text that a new project would get */
+    static PomUpdate of(Path pom, String fresh) throws IOException {
+        String before;
+        try {
+            before = Files.readString(pom);
+        } catch (CharacterCodingException e) {
+            return NOT_POSSIBLE;
+        }
+        if (!PROFILES.stream().allMatch(id -> profile(id, before).find())) {
+            return NOT_POSSIBLE;
+        }
+        String after = renewed(before, before.contains("\r\n") ? fresh.replace("\n", "\r\n") : fresh);
+        if (after.replaceAll("\\s", "").equals(before.replaceAll("\\s", ""))) {
+            return UNCHANGED;
+        }
+        AtomicFiles.write(pom.toRealPath(), after);
+        return UPDATED;
+    }
+
+    private static String renewed(String before, String fresh) {
+        // Only the release that had no H2 wrote "true". In a later project, it is the learner's choice.
+        String text = before.contains("com.h2database") ? before : withValue(before, "trimStackTrace", fresh);
+        text = withValue(text, "quorumbook.lib", fresh);
+        for (String id : PROFILES) {
+            MatchResult old = profile(id, text).results().findFirst().orElseThrow();
+            MatchResult wanted = profile(id, fresh).results().findFirst().orElseThrow();
+            text = text.substring(0, old.start())
+                    + withValue(withValue(old.group(1), "exists", fresh), "missing", fresh)
+                    + renewedDependencies(old.group(2), wanted.group(2))
+                    + text.substring(old.end());
+        }
+        return text;
+    }
+
+    /** Ours come first, and whatever else the learner has put there stays. */
+    private static String renewedDependencies(String old, String wanted) {
+        List<String> ours = DEPENDENCY
+                .matcher(wanted)
+                .results()
+                .map(each -> value(each.group(), "artifactId"))
+                .toList();
+        return wanted.stripTrailing()
+                + DEPENDENCY.matcher(old).replaceAll(each -> {
+                    boolean isOurs = value(each.group(), "groupId").equals("installed")
+                            || ours.contains(value(each.group(), "artifactId"));
+                    return isOurs && !each.group().startsWith("<!--") ? "" : "$0";
+                });
+    }
+
+    /** Group 1 is the profile up to its dependencies, and group 2 has those. */
+    private static Matcher profile(String id, String pom) {
+        return Pattern.compile("(?s)(<id>\\s*" + id + "\\s*</id>.*?<dependencies>)(.*?)(?=</dependencies>)")
+                .matcher(pom);
+    }
+
+    private static String withValue(String xml, String tag, String fresh) {
+        return element(tag, xml).replaceAll(Matcher.quoteReplacement(value(fresh, tag)));
+    }
+
+    private static String value(String xml, String tag) {
+        return element(tag, xml)
+                .results()
+                .findFirst()
+                .map(found -> found.group().strip())
+                .orElse("");
+    }
+
+    private static Matcher element(String tag, String xml) {
+        return Pattern.compile("(?<=<" + tag + ">)[^<]*(?=</)").matcher(xml);
+    }
+}

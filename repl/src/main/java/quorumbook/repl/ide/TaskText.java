@@ -1,0 +1,157 @@
+package quorumbook.repl.ide;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.workbook.Reading;
+
+/**
+ * A lesson's task as Markdown for a reader who has only the IDE project. It leaves out how to try a program at the prompt, and adds
+ * the questions and tables that the lesson has shown earlier. It goes by code spans and punctuation, so it works in any language.
+ *
+ * @param lesson in the current language
+ * @param methods those that the learner is to write
+ */
+record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
+    /** Its translation is the word that lessons use. A paragraph without a translation has the English. */
+    private static final String PROMPT = "the prompt";
+
+    private static final Pattern PART = Pattern.compile("(?ms)^```.*?^```$|\\S.*?(?=\n\\s*\n|\\z)");
+    private static final Pattern LIST_ITEM = Pattern.compile("(?s)(\\s*(?:[-*]|\\d+\\.) +|)(.*)");
+    private static final Pattern SENTENCE = endingWith("[.!?](?=\\s)|[\\u3002\\uFF01\\uFF1F]");
+    private static final Pattern CLAUSE = endingWith("[;\\uFF1B]");
+    private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
+    private static final Pattern TABLE_STATEMENT =
+            Pattern.compile("\"((?:CREATE TABLE|INSERT INTO) (\\w+)[^\"?\\\\]*)\"");
+
+    private static Pattern endingWith(String punctuation) {
+        return Pattern.compile("(?s)(?:`[^`]*+`|\\w++|.)+?(?:" + punctuation + "|\\z)\\s*");
+    }
+
+    String markdown() {
+        String task = Reading.task(lesson).replaceFirst("^#.*", "");
+        List<String> parts = new ArrayList<>();
+        if (!sql().isEmpty()) {
+            parts.add("```sql\n" + String.join(";\n", sql()) + ";\n```");
+        }
+        String[] sections = task.split("\n(?=## )");
+        for (int at = 0; at < sections.length; at++) {
+            if (at == 0 || matches(PART, sections[at]).noneMatch(TaskText::isTableOfCommands)) {
+                matches(PART, sections[at])
+                        .map(String::strip)
+                        .map(this::adapted)
+                        .forEach(parts::add);
+            }
+        }
+        lesson.predictions().stream()
+                .filter(question -> !task.contains(question.question().strip()))
+                .map(TaskText::withAnswerLine)
+                .forEach(parts::add);
+        return parts.stream()
+                .filter(Predicate.not(String::isBlank))
+                .collect(Collectors.joining("\n\n"))
+                .replace("`/check`", code(testClass));
+    }
+
+    /** The statements with which the lesson's examples create and fill the tables that the task names. */
+    List<String> sql() {
+        String task = Reading.task(lesson);
+        return lesson.runs().stream()
+                .flatMap(run -> TABLE_STATEMENT.matcher(run.source()).results())
+                .filter(statement -> task.contains(code(statement.group(2))))
+                .map(statement -> statement.group(1))
+                .toList();
+    }
+
+    /** A last paragraph with a colon introduces the experiment that follows in the lesson. */
+    private static String withAnswerLine(Block.Predict question) {
+        return question.question().strip().replaceFirst("\n\n.*[:\\uFF1A]$", "") + "\n\n"
+                + code(SolutionFiles.COMMAND + " /predict " + question.id() + " …");
+    }
+
+    private String adapted(String part) {
+        if (part.startsWith("```")) {
+            return part.startsWith("```command") && part.lines().anyMatch(TaskText::isPromptCommand) ? "" : part;
+        }
+        if (part.startsWith("|")) {
+            return isTableOfCommands(part) ? "" : part;
+        }
+        return Stream.of(part.split("\n(?=\\s*(?:[-*]|\\d+\\.) )"))
+                .map(this::adaptedParagraph)
+                .filter(Predicate.not(String::isBlank))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** A paragraph that begins with the prompt goes on with it. A list item may have a requirement after that. */
+    private String adaptedParagraph(String paragraph) {
+        Matcher item = LIST_ITEM.matcher(paragraph);
+        String marker = item.matches() ? item.group(1) : "";
+        // A tool's command may be part of the task, so it counts only beside another sign of the prompt.
+        Predicate<String> isLeftOut =
+                clause -> needsPrompt(clause) || (clause.contains("`zk ") && needsPrompt(paragraph));
+        List<String> sentences = matches(SENTENCE, paragraph.substring(marker.length()))
+                .map(sentence -> sentence.contains("`/edit`") ? whereToWrite() : cut(sentence, isLeftOut))
+                .toList();
+        String text = String.join("", sentences).stripTrailing();
+        return text.isEmpty() || (marker.isEmpty() && sentences.get(0).isEmpty()) ? "" : marker + text;
+    }
+
+    /** Ends the sentence before its first such clause. */
+    private static String cut(String sentence, Predicate<String> isLeftOut) {
+        String kept = matches(CLAUSE, sentence).takeWhile(isLeftOut.negate()).collect(Collectors.joining());
+        return kept.equals(sentence)
+                ? kept
+                : kept.replaceFirst(";\\s*$", ". ").replaceFirst("\\uFF1B\\s*$", Character.toString(0x3002));
+    }
+
+    private String whereToWrite() {
+        List<String> names = methods.stream().map(TaskText::code).toList();
+        String all = names.size() < 2
+                ? String.join("", names)
+                : Message.of(
+                        "{0} and {1}",
+                        String.join(", ", names.subList(0, names.size() - 1)), names.get(names.size() - 1));
+        return Translator.current()
+                        .text(
+                                names.isEmpty()
+                                        ? Message.of("Write your code in {0}.", code(solutionClass))
+                                        : Message.of("Complete {0} in {1}.", all, code(solutionClass)))
+                + "\n";
+    }
+
+    private static boolean isTableOfCommands(String part) {
+        return part.startsWith("|") && part.lines().skip(2).allMatch(TaskText::needsPrompt);
+    }
+
+    private static boolean needsPrompt(String text) {
+        return text.contains("Ctrl-C")
+                || Stream.of(PROMPT, Translator.current().text(PROMPT)).anyMatch(text.replace('\n', ' ')::contains)
+                || CODE_SPAN.matcher(text).results().anyMatch(span -> isPromptCommand(span.group(1)));
+    }
+
+    /** A class can have the saved commands as comments, and the project has its own way to edit and to check. */
+    private static boolean isPromptCommand(String line) {
+        return Command.in(line)
+                .filter(command -> !command.isSaved() && !line.equals("/check") && !line.equals("/edit"))
+                .isPresent();
+    }
+
+    private static Stream<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(MatchResult::group);
+    }
+
+    private static String code(String text) {
+        return "`" + text + "`";
+    }
+}
