@@ -32,8 +32,12 @@ final class LessonFiles {
         this.folder = folder;
     }
 
+    Path track(LessonId lesson) {
+        return folder.resolve(lesson.track());
+    }
+
     Path file(LessonId lesson) {
-        return folder.resolve(lesson.track()).resolve(lesson.name() + ".jsh");
+        return track(lesson).resolve(lesson.name() + ".jsh");
     }
 
     /** Another workbook may rename the file at any moment. */
@@ -99,7 +103,7 @@ final class LessonFiles {
     }
 
     private List<Path> copiesOf(LessonId lesson, String text) throws IOException {
-        Path track = folder.resolve(lesson.track());
+        Path track = track(lesson);
         List<Path> same = new ArrayList<>();
         if (Files.isDirectory(track)) {
             Pattern numbered = Pattern.compile(Pattern.quote(lesson.name()) + "\\.\\d+\\.jsh");

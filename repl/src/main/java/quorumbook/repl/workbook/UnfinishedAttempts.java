@@ -69,7 +69,7 @@ final class UnfinishedAttempts {
             if (isAlsoOpenElsewhere && toldOfOtherWorkbook.add(lesson)) {
                 screen.happened(Page.of(Span.faint(Message.of(
                         "This exercise is also in use in another workbook. Later, /restore runs the lines of the workbook in which you typed last. The lines of the other one are kept in {0}.",
-                        files.get().file(lesson).getParent()))));
+                        files.get().track(lesson)))));
             }
         } catch (IOException e) {
             warn(e);

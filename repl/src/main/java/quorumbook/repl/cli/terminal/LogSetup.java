@@ -63,7 +63,7 @@ public final class LogSetup {
         PrintStream standardError = System.err;
         System.setErr(new PrintStream(log, false, StandardCharsets.UTF_8));
         try {
-            LoggerFactory.getLogger(LogSetup.class).info("Started on Java {}.", Runtime.version());
+            LoggerFactory.getLogger(LogSetup.class).info("Started on Java {}", Runtime.version());
         } finally {
             System.setErr(standardError);
         }

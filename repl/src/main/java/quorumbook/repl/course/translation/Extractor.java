@@ -40,7 +40,9 @@ public final class Extractor {
 
     /** A file belongs to the first area that matches its path. The other files have no text for learners. */
     private static final List<Area> AREAS = List.of(
-            new Area("checks", LABS + "(\\w+\\.java|(kit|search|history|probe|text|program|output)/.*)"),
+            new Area(
+                    "checks",
+                    LABS + "(\\w+\\.java|io/Unexpected\\.java|(kit|search|history|probe|text|program|output)/.*)"),
             new Area("web", REPL + "workbook/web/.*|" + JTE + "web/.*"),
             new Area("timeline", REPL + "page/timeline/.*|" + JTE + "timeline/.*"),
             new Area("failure-page", REPL + "page/failure/.*|" + JTE + "failure/.*"),

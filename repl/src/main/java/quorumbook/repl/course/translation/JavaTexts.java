@@ -43,6 +43,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
             "(Message|Texts|Sentence)\\.of|Texts\\.join(ing)?|Span\\.(?!code)\\w+|(.*\\.)?(table|actual|expected|busy)");
     private static final Pattern TAKES_NO_TEXT = Pattern.compile(
             "(Pattern|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|AssertionError|String\\.format"
+                    + "|(Unexpected\\.)?log(FailedPoll)?"
                     + "|.*\\.(matches|replace|replaceAll|replaceFirst|split|equals|contains|startsWith|endsWith|indexOf|append|warn|debug|pause\\w*)");
     private static final Pattern NAMES_A_NOTE = Pattern.compile("Note(\\.\\w+|<>)|Measurement\\.note");
     private static final Pattern PHRASE = Pattern.compile("(?:^|[ (])[A-Za-z][a-z']+[,.:;?!)]*(?: |$)| <[a-z]+>$");

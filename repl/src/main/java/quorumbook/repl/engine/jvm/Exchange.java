@@ -69,7 +69,7 @@ final class Exchange {
         try (DataInputStream in = Message.open(reply)) {
             if (Answer.read(in) == Answer.BROKEN) {
                 LoggerFactory.getLogger(Exchange.class)
-                        .error("A child JVM failed with {}\n{}", Text.read(in), Text.read(in));
+                        .error("A child JVM failed with {}: {}", Text.read(in), Text.read(in));
             }
         } catch (IOException malformed) {
             // The caller reads the same bytes, and reports it.
