@@ -6,7 +6,10 @@
 @import quorumbook.repl.site.Site
 @param LessonPage page
 !{Location at = page.location(); Site site = at.site(); Syllabus.Entry entry = site.entry(page.id());}
-@template.site.layout(at = at, title = page.title(), content = @`
+@template.site.layout(at = at, title = page.title(), head = @`
+<link rel="stylesheet" href="${at.asset("figure.css")}">
+<script defer src="${at.asset("figure.js")}"></script>
+`, content = @`
 <div class="book">
 <main id="content" class="prose" data-lesson="${site.name() + "/" + page.id()}">
 <h1>${page.title()}</h1>

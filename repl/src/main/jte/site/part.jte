@@ -3,6 +3,8 @@
 @param LessonPage.Part part
 @if(part instanceof LessonPage.Prose prose)
 $unsafe{prose.html()}
+@elseif(part instanceof LessonPage.Drawing drawing)
+@template.figure.view(drawing.view())
 @elseif(part instanceof LessonPage.Example example)
 <div class="example">
     <pre class="input" tabindex="0"><code>$unsafe{example.html()}</code></pre>

@@ -11,6 +11,8 @@
     <link rel="stylesheet" href="picture.css">
     <link rel="stylesheet" href="web.css">
     <link rel="stylesheet" href="failure.css">
+    <link rel="stylesheet" href="figure.css">
+    <script type="module" src="figure.js"></script>
     <script type="module" src="failure.js"></script>
     <script type="module" src="web.js"></script>
 </head>

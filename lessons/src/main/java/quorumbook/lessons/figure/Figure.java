@@ -57,12 +57,21 @@ public record Figure(Kind kind, String title, Frame start, List<Frame> frames) {
         }
     }
 
+    /** How a row is drawn. It follows from the first word of the English status. */
     public enum Role {
         ORDINARY,
         LEADER,
-        OUT_OF_SERVICE,
+        DOWN,
+        PAUSED,
+        ISOLATED,
+        EPHEMERAL,
+        WATCHED,
         /** The offsets or zxids above logs. */
-        AXIS
+        AXIS;
+
+        public boolean isOutOfService() {
+            return this == DOWN || this == PAUSED || this == ISOLATED;
+        }
     }
 
     /** What a step has done to a row. */

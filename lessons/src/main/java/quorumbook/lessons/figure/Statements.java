@@ -5,6 +5,7 @@ import static quorumbook.lessons.figure.FigureMistake.atMost;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -25,8 +26,6 @@ final class Statements {
     private static final Pattern MESSAGE = Pattern.compile("([^:\\[]+?) +-([>x]) +([^:]+?) *(?:: *(.*))?");
     private static final Pattern ROW = Pattern.compile("([^:,\\[\\]]+?) *(?:\\[([^]]*)])? *(?:: *(.*))?");
     private static final Pattern PATH = Pattern.compile("/|(/[^/]+)+");
-    private static final Pattern OUT_OF_SERVICE = Pattern.compile("(?i)(down|paused|isolated|expired)\\b.*");
-    private static final Pattern LEADER = Pattern.compile("(?i)(leader|active)\\b.*");
     private static final int LABEL_LENGTH = 48;
 
     private final Kind kind;
@@ -191,10 +190,15 @@ final class Statements {
         if (kind == Kind.LOGS && name.matches("offset|zxid")) {
             return Role.AXIS;
         }
-        if (OUT_OF_SERVICE.matcher(status).matches()) {
-            return Role.OUT_OF_SERVICE;
-        }
-        return LEADER.matcher(status).matches() ? Role.LEADER : Role.ORDINARY;
+        return switch (status.toLowerCase(Locale.ROOT).replaceFirst("\\W.*", "")) {
+            case "leader", "active" -> Role.LEADER;
+            case "down", "expired" -> Role.DOWN;
+            case "paused" -> Role.PAUSED;
+            case "isolated" -> Role.ISOLATED;
+            case "ephemeral" -> Role.EPHEMERAL;
+            case "watch", "watched" -> Role.WATCHED;
+            default -> Role.ORDINARY;
+        };
     }
 
     private List<String> known(String list, Scene scene) throws FigureMistake {

@@ -40,7 +40,7 @@ record TaskText(Lesson lesson, String solutionClass, String testClass, List<Stri
     }
 
     String markdown() {
-        String task = Reading.task(lesson).replaceFirst("^#.*", "");
+        String task = Reading.task(lesson).translatedText().replaceFirst("^#.*", "");
         List<String> parts = new ArrayList<>();
         if (!sql().isEmpty()) {
             parts.add("```sql\n" + String.join(";\n", sql()) + ";\n```");
@@ -66,7 +66,7 @@ record TaskText(Lesson lesson, String solutionClass, String testClass, List<Stri
 
     /** The statements with which the lesson's examples create and fill the tables that the task names. */
     List<String> sql() {
-        String task = Reading.task(lesson);
+        String task = Reading.task(lesson).translatedText();
         return lesson.runs().stream()
                 .flatMap(run -> TABLE_STATEMENT.matcher(run.source()).results())
                 .filter(statement -> task.contains(code(statement.group(2))))

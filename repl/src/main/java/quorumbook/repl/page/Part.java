@@ -1,6 +1,7 @@
 package quorumbook.repl.page;
 
 import java.util.List;
+import quorumbook.lessons.figure.Figure;
 
 /** A part of a page. */
 public sealed interface Part {
@@ -59,6 +60,9 @@ public sealed interface Part {
             text = List.copyOf(text);
         }
     }
+
+    /** A lesson's figure, already translated. */
+    record Drawing(Figure figure) implements Part {}
 
     /** An empty line. */
     record Gap() implements Part {}

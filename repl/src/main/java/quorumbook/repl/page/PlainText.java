@@ -3,6 +3,7 @@ package quorumbook.repl.page;
 import java.util.List;
 import java.util.stream.Collectors;
 import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.page.figure.FigureWords;
 
 /** A page as bare words. */
 record PlainText(Translator translator) {
@@ -35,7 +36,7 @@ record PlainText(Translator translator) {
                     .map(row -> words(row.lead()) + words(row.text()))
                     .collect(Collectors.joining("\n"));
         }
-        return "";
+        return part instanceof Part.Drawing drawing ? new FigureWords(drawing.figure(), translator).text() : "";
     }
 
     private String text(Span span) {

@@ -12,6 +12,7 @@ import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
+import quorumbook.repl.page.figure.FigureView;
 import quorumbook.repl.site.data.ExampleOutputs;
 
 /**
@@ -26,6 +27,8 @@ public record LessonPage(
     public sealed interface Part {}
 
     public record Prose(String html) implements Part {}
+
+    public record Drawing(FigureView view) implements Part {}
 
     /**
      * @param output empty if none is stored, and blank if the example printed nothing
@@ -55,6 +58,8 @@ public record LessonPage(
             Part last = parts.isEmpty() ? new Prose("") : parts.get(parts.size() - 1);
             if (block instanceof Block.Prose prose) {
                 parts.add(new Prose(markdown.html(prose.markdown())));
+            } else if (block instanceof Block.Figure drawn) {
+                parts.add(new Drawing(FigureView.of(drawn.figure(), markdown::inline)));
             } else if (block instanceof Block.Predict predict) {
                 parts.add(new Prediction(predict.id(), markdown.html(predict.question())));
             } else if (block instanceof Block.Run example) {

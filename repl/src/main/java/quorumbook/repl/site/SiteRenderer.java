@@ -16,6 +16,7 @@ import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.figure.FigureView;
 import quorumbook.repl.page.timeline.Markup;
 import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.site.data.ExampleOutputs;
@@ -44,6 +45,7 @@ public final class SiteRenderer {
         SiteRenderer renderer = new SiteRenderer(site);
         renderer.addAssets(Timeline.class, "picture.css");
         renderer.addAssets(FailurePage.class, "failure.css", "failure.js");
+        renderer.addAssets(FigureView.class, "figure.css", "figure.js");
         renderer.addAssets(RecordedRun.class, "web.css", "web.js");
         renderer.addAssets(Site.class, "site.css", "run.css", "site.js", "search.js");
         List<CommonQuestions.Entry> questions = CommonQuestions.in(home);

@@ -42,6 +42,8 @@ final class Terms {
             for (Block block : lesson.blocks()) {
                 if (block instanceof Block.Prose prose) {
                     Paragraphs.ofMarkdown(prose.markdown(), paragraph -> found.add(paragraph, lesson.id()));
+                } else if (block instanceof Block.Figure drawn) {
+                    drawn.figure().sentences().forEach(sentence -> found.add(sentence, lesson.id()));
                 }
             }
         }

@@ -47,7 +47,7 @@ public final class Journal {
     /**
      * One line.
      *
-     * @param kind {@code opened}, {@code step}, {@code checked}, {@code hint}, {@code skipped}, {@code answer}, {@code path},
+     * @param kind {@code opened}, {@code step}, {@code position}, {@code checked}, {@code hint}, {@code skipped}, {@code answer}, {@code path},
      *     {@code quiz}
      * @param lesson the lesson's id
      * @param words what else there is to say, without tabs and line breaks

@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Drill;
 import quorumbook.labs.kit.Message;
+import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.StartDeclinedException;
@@ -66,7 +67,7 @@ public final class LessonNavigator {
             return open(book.syllabus().first());
         }
         Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
-        Page page = open(last.get(), was.seed(), was.step()).then(offerEarlierInputs());
+        Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
         if (current.earlierInputs().isPresent() && host.screen().isAttended()) {
             return Page.writing()
                     .line(Span.strong(Message.of(
@@ -80,6 +81,14 @@ public final class LessonNavigator {
         boolean begun = current.session().hasLab()
                 && (was.step() > 0 || data.definitions().areWaiting(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
+    }
+
+    private int savedStep(LessonId id) {
+        Lesson lesson = book.lesson(id);
+        boolean isBuiltIn = book.course()
+                .filter(course -> lesson.source().startsWith(course.root()))
+                .isEmpty();
+        return Position.stepIn(lesson, data.progress().standing(), isBuiltIn);
     }
 
     /** Starts a lesson with new values. Unlike {@link #visit}, this ends the current attempt. */
@@ -113,7 +122,7 @@ public final class LessonNavigator {
         OpenLesson lesson = create(
                 id,
                 earlier.map(Standing.Lesson::seed).orElseGet(seeds::getAsLong),
-                step.orElse(earlier.map(Standing.Lesson::step).orElse(0)));
+                step.orElse(earlier.map(any -> savedStep(id)).orElse(0)));
         suspended = unfinished;
         suspended.ifPresent(OpenLesson::saveFiles);
         if (suspended.isEmpty()) {
@@ -214,7 +223,8 @@ public final class LessonNavigator {
 
     private Page showStep() {
         current.note("step", Integer.toString(current.reading().step()));
-        return Page.markdown(current.reading().text());
+        current.note("position", current.reading().position());
+        return current.reading().page();
     }
 
     private Page offerEarlierInputs() {

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Part;
 
 /** The lesson that is open, with the values of this attempt in its text, and how far it has been read. */
 public final class Reading {
@@ -49,6 +52,10 @@ public final class Reading {
 
     public int step() {
         return step;
+    }
+
+    String position() {
+        return Position.of(steps, step);
     }
 
     /** Turns to the next or an earlier step; tells whether there was one. */
@@ -126,40 +133,60 @@ public final class Reading {
         }
     }
 
-    /** The Markdown from "Your turn" up to the checks. Without that heading, the last section before the checks. */
-    public String task() {
+    /** The text from "Your turn" up to the checks. Without that heading, the last section before the checks. */
+    public Page task() {
         return task(lesson());
     }
 
-    public static String task(Lesson lesson) {
-        String text = lesson.blocks().stream()
+    public static Page task(Lesson lesson) {
+        List<Block> blocks = lesson.blocks().stream()
                 .takeWhile(block -> !(block instanceof Block.CheckHints))
-                .map(Reading::markdown)
-                .collect(Collectors.joining());
+                .toList();
+        String text = blocks.stream().map(Reading::markdown).collect(Collectors.joining());
         int heading = text.indexOf("## " + Translator.current().text(TASK_HEADING));
-        return text.substring(heading >= 0 ? heading : text.lastIndexOf("\n## ") + 1);
+        return page("", blocks, heading >= 0 ? heading : text.lastIndexOf("\n## ") + 1);
     }
 
-    /** The current step as Markdown, with its title if it is the first. */
-    public String text() {
+    /** The current step, with its title if it is the first. */
+    public Page page() {
         Lesson lesson = lesson();
-        StringBuilder text = new StringBuilder(step == 0 ? "# " + lesson.title() + "\n\n" : "");
-        if (!steps.isEmpty()) {
-            Step.of(lesson).get(step).blocks().forEach(block -> text.append(markdown(block)));
+        return page(step == 0 ? "# " + lesson.title() + "\n\n" : "", blocksOfStep(lesson), 0);
+    }
+
+    public Page pageWithoutTitle() {
+        return page("", blocksOfStep(lesson()), 0);
+    }
+
+    private List<Block> blocksOfStep(Lesson lesson) {
+        return steps.isEmpty() ? List.of() : Step.of(lesson).get(step).blocks();
+    }
+
+    /** @param from how many characters of the Markdown are left out, with the figures among them */
+    private static Page page(String title, List<Block> blocks, int from) {
+        List<Part> parts = new ArrayList<>();
+        StringBuilder text = new StringBuilder(title);
+        int start = from;
+        for (Block block : blocks) {
+            if (block instanceof Block.Figure drawn && text.length() >= from) {
+                add(new Part.Markdown(text.substring(start)), parts);
+                add(new Part.Drawing(drawn.figure()), parts);
+                start = text.length();
+            }
+            text.append(markdown(block));
         }
-        return text.toString();
+        add(new Part.Markdown(text.substring(start)), parts);
+        return new Page(parts);
+    }
+
+    private static void add(Part part, List<Part> parts) {
+        if (!part.equals(new Part.Markdown(""))) {
+            parts.addAll(parts.isEmpty() ? List.of(part) : List.of(new Part.Gap(), part));
+        }
     }
 
     private static String markdown(Block block) {
         if (block instanceof Block.Prose prose) {
             return prose.markdown() + "\n\n";
-        }
-        if (block instanceof Block.Figure drawn) {
-            return "**" + drawn.figure().title() + "**\n\n"
-                    + drawn.figure().frames().stream()
-                            .map(frame -> "1. " + frame.caption() + "\n")
-                            .collect(Collectors.joining())
-                    + "\n";
         }
         if (block instanceof Block.Run run) {
             return "```" + run.language().word() + "\n" + run.source().strip() + "\n```\n\n";

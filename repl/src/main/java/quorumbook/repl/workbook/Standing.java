@@ -13,6 +13,7 @@ import quorumbook.repl.workbook.quiz.QuizAnswer;
 /** How far the learner has come: the journal, folded. */
 public final class Standing {
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
+    private final Map<String, String> positions = new LinkedHashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
     private Optional<String> latest = Optional.empty();
@@ -48,6 +49,11 @@ public final class Standing {
         return Optional.ofNullable(lessons.get(id));
     }
 
+    /** The {@link Position} of that lesson's step; empty if an earlier release stored the step. */
+    Optional<String> position(String id) {
+        return Optional.ofNullable(positions.get(id));
+    }
+
     /** Whether {@code /answer} has ever shown the solution of that lesson. */
     public boolean hasOpenedAnswer(String id) {
         return answersOpened.contains(id);
@@ -76,6 +82,11 @@ public final class Standing {
         lessons.put(entry.lesson(), after(was, entry));
         if (!IdePasses.isOne(entry)) {
             latest = Optional.of(entry.lesson());
+        }
+        if (entry.kind().equals("step")) {
+            positions.remove(entry.lesson());
+        } else if (entry.kind().equals("position")) {
+            positions.put(entry.lesson(), entry.words());
         }
         if (entry.kind().equals("path")) {
             followsCorePath = entry.words().equals("core");

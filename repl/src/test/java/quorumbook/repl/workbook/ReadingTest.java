@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.figure.FigureParser;
 import quorumbook.repl.course.Book;
 
 class ReadingTest {
@@ -48,10 +49,44 @@ class ReadingTest {
 
     @Test
     void theTaskIsTheSectionBeforeTheChecks() {
-        assertThat(reading.task())
+        assertThat(reading.task().plainText())
                 .startsWith("## Build it")
                 .contains("Create /shop.")
                 .doesNotContain("a hint");
+    }
+
+    @Test
+    void aFigureIsReadWithItsProseAndBelongsToTheTaskOnlyBelowItsHeading() {
+        Lesson lesson = new Lesson(
+                LessonId.of("zookeeper/tree"),
+                "The tree",
+                List.of(
+                        new Block.Prose("Why.", 1),
+                        figure("The mechanism"),
+                        new Block.Prose("So.\n\n## Your turn\n\nBuild this:", 3),
+                        figure("The goal"),
+                        new Block.CheckHints("built", List.of("a hint"), 5)),
+                Path.of("tree.md"));
+        Reading withFigures = new Reading(lesson, Map.of("app", "shop"), 0);
+
+        assertThat(withFigures.isAtTask()).isTrue();
+        assertThat(withFigures.page().plainText())
+                .containsSubsequence("Why.", "Figure: The mechanism", "So.", "Figure: The goal");
+        assertThat(withFigures.task().plainText()).isEqualTo("""
+                ## Your turn
+
+                Build this:
+
+                Figure: The goal
+                1. Before.
+                   - /shop
+                2. After.
+                   - /shop is removed""");
+    }
+
+    private static Block figure(String title) {
+        String text = title + "\n/${app}\n1. Before.\n2. After.\n   remove /${app}";
+        return new Block.Figure(FigureParser.parse("tree", text).figure().orElseThrow(), 2);
     }
 
     @Test
@@ -61,7 +96,8 @@ class ReadingTest {
         assertThat(book.syllabus().lessons())
                 .filteredOn(id -> book.lab(id).isPresent())
                 .isNotEmpty()
-                .allSatisfy(id -> assertThat(new Reading(book.lesson(id), Map.of(), 0).task())
+                .allSatisfy(id -> assertThat(
+                                new Reading(book.lesson(id), Map.of(), 0).task().plainText())
                         .startsWith("## Your turn"));
     }
 
@@ -102,7 +138,7 @@ class ReadingTest {
     void aQuestionForAStepOfTheTaskIsNotAskedBeforeTheTask() {
         Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
         Reading lesson = new Reading(book.lesson(LessonId.of("zookeeper/node-kinds")), Map.of(), 0);
-        while (!lesson.text().contains("/predict after-plain …")) {
+        while (!lesson.page().plainText().contains("/predict after-plain …")) {
             assertThat(lesson.turn(1)).isTrue();
         }
         lesson.entered("zk stat ${parent}");

@@ -20,7 +20,6 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
-import quorumbook.repl.page.look.Row;
 
 /** The terminal that a person sits at. Pages and streams flow, the last row tells the state, the rest is the prompt's. */
 public final class InteractiveScreen implements Screen, AutoCloseable {
@@ -95,9 +94,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             ticking.above(writer.text(page, columns()));
             return;
         }
-        pages.show(writer.rows(page, columns()).stream()
-                .map((Row row) -> row.painted(look.colours()))
-                .toList());
+        pages.show(writer.rows(page, columns()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import quorumbook.repl.page.look.Columns;
+import quorumbook.repl.page.look.Row;
 
 /** Turns the pages of a long text where there is somebody to turn them; any other key ends it and is typed at the prompt. */
 final class Pager {
@@ -61,6 +62,35 @@ final class Pager {
                 .mapToInt(row -> heightOf(row, columns))
                 .sum();
         return (rest <= FEW ? rows.size() : end) - from;
+    }
+
+    /** Where the screen that begins there ends. Rows that belong together go to the next screen, unless they fill one. */
+    static int endOfScreen(List<Row> rows, int from, int columns, int room) {
+        int end = from + fitting(texts(rows), from, columns, room);
+        boolean pushesFigureOut =
+                end - from > room && rows.subList(from, end).stream().limit(FEW).anyMatch(Row::keepsWithNext);
+        int limit = pushesFigureOut ? from + Math.max(1, room) : end;
+        int whole = limit;
+        while (whole > from && rows.get(whole - 1).keepsWithNext()) {
+            whole--;
+        }
+        return whole > from ? whole : limit;
+    }
+
+    /** Where the next row ends, with the rows that belong to it. In a figure, that is one step. */
+    static int endOfRow(List<Row> rows, int from, int columns) {
+        int last = from;
+        while (last + 1 < rows.size()
+                && (rows.get(last).keepsWithNext()
+                        || (rows.get(last).runs().isEmpty()
+                                && rows.get(last + 1).keepsWithNext()))) {
+            last++;
+        }
+        return last + fitting(texts(rows), last, columns, 1);
+    }
+
+    private static List<String> texts(List<Row> rows) {
+        return rows.stream().map(Row::text).toList();
     }
 
     private static int heightOf(String row, int columns) {

@@ -4,6 +4,7 @@ import java.util.List;
 import org.jline.terminal.Terminal;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.Row;
 
 /** Shows rows that are more than the window holds one window at a time, as the reader asks for them. */
 final class Pages {
@@ -39,25 +40,24 @@ final class Pages {
     }
 
     /** All at once where nobody would turn them, or where somebody is typing ahead already. */
-    void show(List<String> all) {
-        List<String> rows = look.motion() == Look.Motion.APPENDS ? all : Pager.squeezed(all, columns(), windowRows());
-        int first = Pager.firstScreen(rows, columns(), windowRows());
-        if (first >= rows.size() || look.motion() == Look.Motion.APPENDS || !keys.isEmpty()) {
-            outlet.print(rows);
+    void show(List<Row> rows) {
+        List<String> all = painted(rows);
+        List<String> squeezed =
+                look.motion() == Look.Motion.APPENDS ? all : Pager.squeezed(all, columns(), windowRows());
+        boolean fits = Pager.firstScreen(squeezed, columns(), windowRows()) >= squeezed.size();
+        if (fits || look.motion() == Look.Motion.APPENDS || !keys.isEmpty()) {
+            outlet.print(squeezed);
             return;
         }
         Runnable before = attention.turn(() -> keys.putBack(Keys.CTRL_C));
         try {
-            attention.listening(() -> {
-                outlet.print(rows.subList(0, first));
-                turn(rows, first);
-            });
+            attention.listening(() -> turn(rows, showScreen(rows, 0)));
         } finally {
             attention.turn(before);
         }
     }
 
-    private void turn(List<String> rows, int first) {
+    private void turn(List<Row> rows, int first) {
         Pager pager = new Pager(keys);
         int shown = first;
         while (shown < rows.size()) {
@@ -68,9 +68,27 @@ final class Pages {
                 outlet.print(List.of(look.words("…")));
                 return;
             }
-            int count = Pager.fitting(rows, shown, columns(), turn == Pager.Turn.ROW ? 1 : windowRows() - 1);
-            outlet.print(rows.subList(shown, shown + count));
-            shown += count;
+            shown = turn == Pager.Turn.ROW
+                    ? print(rows, shown, Pager.endOfRow(rows, shown, columns()))
+                    : showScreen(rows, shown);
         }
+    }
+
+    /** Returns the first row that is not shown yet. */
+    private int showScreen(List<Row> rows, int from) {
+        List<Row> heading = rows.get(from).heading();
+        print(heading, 0, heading.size());
+        return print(rows, from, Pager.endOfScreen(rows, from, columns(), windowRows() - 1 - heading.size()));
+    }
+
+    private int print(List<Row> rows, int from, int to) {
+        if (from < to) {
+            outlet.print(painted(rows.subList(from, to)));
+        }
+        return to;
+    }
+
+    private List<String> painted(List<Row> rows) {
+        return rows.stream().map(row -> row.painted(look.colours())).toList();
     }
 }

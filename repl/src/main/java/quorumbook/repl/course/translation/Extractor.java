@@ -43,7 +43,7 @@ public final class Extractor {
             new Area(
                     "checks",
                     LABS + "(\\w+\\.java|io/Unexpected\\.java|(kit|search|history|probe|text|program|output)/.*)"),
-            new Area("web", REPL + "workbook/web/.*|" + JTE + "web/.*"),
+            new Area("web", REPL + "workbook/web/.*|" + JTE + "(web|figure)/.*"),
             new Area("timeline", REPL + "page/timeline/.*|" + JTE + "timeline/.*"),
             new Area("failure-page", REPL + "page/failure/.*|" + JTE + "failure/.*"),
             new Area("attempt", REPL + "attempt/.*"),

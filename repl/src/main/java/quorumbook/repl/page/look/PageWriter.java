@@ -53,6 +53,9 @@ public final class PageWriter {
         if (part instanceof Part.Lanes lanes) {
             return LaneRows.of(lanes, look, width);
         }
+        if (part instanceof Part.Drawing drawing) {
+            return FigureRows.of(drawing.figure(), look, prose);
+        }
         return List.of(Row.EMPTY);
     }
 

@@ -5,12 +5,25 @@ import java.util.List;
 import java.util.stream.Collectors;
 import quorumbook.repl.page.Span;
 
-/** One row of the screen, left to right. */
-public record Row(List<Run> runs) {
+/**
+ * One row of the screen, left to right.
+ *
+ * @param keepsWithNext whether a screen should not end after this row
+ * @param heading what is shown again above this row if it begins a screen
+ */
+public record Row(List<Run> runs, boolean keepsWithNext, List<Row> heading) {
     static final Row EMPTY = new Row(List.of());
 
     public Row {
         runs = List.copyOf(runs);
+    }
+
+    public Row(List<Run> runs) {
+        this(runs, false, List.of());
+    }
+
+    Row keptWithNext() {
+        return new Row(runs, true, heading);
     }
 
     static Row of(Run... runs) {

@@ -48,7 +48,7 @@ final class LanguageCommand implements CommandHandler<Workbook> {
                 page.line(Span.warning("The choice could not be saved, so it lasts until you leave."));
             }
             if (workbook.playground().isEmpty()) {
-                page.gap().markdown(workbook.lesson().reading().text());
+                page.gap().page(workbook.lesson().reading().page());
             }
         }
         return Reply.done(page.done());

@@ -33,9 +33,7 @@ final class NavigationCommands {
         if (workbook.playground().isPresent()) {
             Page left = leavePlayground(workbook);
             return Reply.done(left.then(
-                    navigator.hasOpened()
-                            ? Page.markdown(workbook.lesson().reading().text())
-                            : navigator.resume()));
+                    navigator.hasOpened() ? workbook.lesson().reading().page() : navigator.resume()));
         }
         return Reply.done(navigator
                 .back()

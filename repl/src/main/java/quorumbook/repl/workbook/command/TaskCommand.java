@@ -18,7 +18,7 @@ final class TaskCommand implements CommandHandler<Workbook> {
     public Reply run(Workbook workbook, Words words) {
         AttemptSession session = workbook.session();
         Lab exercise = session.exercise();
-        Page.Writing page = Page.writing().markdown(workbook.lesson().reading().task());
+        Page.Writing page = Page.writing().page(workbook.lesson().reading().task());
         if (!session.given().values().isEmpty()) {
             page.gap().line(Span.title("Your values")).table(List.of(), VarsCommand.rows(session.given()));
         }

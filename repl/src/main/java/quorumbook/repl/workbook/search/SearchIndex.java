@@ -111,6 +111,9 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
         if (block instanceof Block.Predict predict) {
             return predict.question();
         }
+        if (block instanceof Block.Figure drawn) {
+            return String.join("\n\n", drawn.figure().sentences());
+        }
         return block instanceof Block.Prose prose ? prose.markdown() : "";
     }
 

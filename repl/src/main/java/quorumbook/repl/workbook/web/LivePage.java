@@ -19,6 +19,7 @@ import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.page.figure.FigureView;
 import quorumbook.repl.page.timeline.Timeline;
 import quorumbook.repl.workbook.Workbook;
 
@@ -72,6 +73,7 @@ public final class LivePage implements AutoCloseable {
         Assets.serve(config, guard, LivePage.class, "web.css", "web.js");
         Assets.serve(config, guard, Timeline.class, "picture.css");
         Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
+        Assets.serve(config, guard, FigureView.class, "figure.css", "figure.js");
         config.routes.get(guard.path("failure"), request -> sendFailure(request, FailurePage::fragment));
         config.routes.get(guard.path("failure.html"), request -> {
             request.header("Content-Disposition", "attachment");

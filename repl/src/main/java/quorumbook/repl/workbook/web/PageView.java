@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 
@@ -41,7 +42,7 @@ public record PageView(
         boolean inPlayground = workbook.playground().isPresent();
         Optional<LastFailure.Shown> failure = monitor.failure();
         // The page's header has the title.
-        String text = inPlayground ? "" : lesson.reading().text().replaceFirst("\\A# .*\\n", "");
+        Page text = inPlayground ? Page.empty() : lesson.reading().pageWithoutTitle();
         return new PageView(
                 workbook.location().toString(),
                 inPlayground ? Texts.of("Playground") : lesson.content().title(),

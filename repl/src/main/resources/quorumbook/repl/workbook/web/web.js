@@ -30,6 +30,8 @@ function patch(node, wanted) {
     if (node.nodeValue !== wanted.nodeValue) node.nodeValue = wanted.nodeValue;
     return;
   }
+  // A figure's id is made from its content, and it keeps the reader's step.
+  if (node.matches('step-figure')) return;
   for (const name of node.getAttributeNames()) {
     if (name !== 'open' && !wanted.hasAttribute(name)) node.removeAttribute(name);
   }

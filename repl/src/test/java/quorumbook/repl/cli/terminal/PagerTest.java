@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import quorumbook.repl.page.look.Ink;
+import quorumbook.repl.page.look.Row;
+import quorumbook.repl.page.look.Run;
 
 class PagerTest {
     @Test
@@ -20,5 +24,25 @@ class PagerTest {
 
         assertThat(Pager.squeezed(rows, 80, 5)).containsExactly("title", "", "one", "two");
         assertThat(Pager.squeezed(rows, 80, 6)).isEqualTo(rows);
+    }
+
+    @Test
+    void aStepOfAFigureIsNeverSplitNorPushedOffTheScreen() {
+        List<Row> steps = steps(10, 7);
+
+        assertThat(Pager.endOfScreen(steps, 0, 80, 22)).isEqualTo(21);
+        assertThat(Pager.endOfRow(steps, 21, 80)).isEqualTo(28);
+        assertThat(Pager.endOfScreen(steps(4, 6), 0, 80, 22)).isEqualTo(18);
+    }
+
+    @Test
+    void aStepThatIsTallerThanTheWindowFillsIt() {
+        assertThat(Pager.endOfScreen(steps(2, 30), 0, 80, 22)).isEqualTo(22);
+    }
+
+    private static List<Row> steps(int count, int height) {
+        return IntStream.rangeClosed(1, count * height)
+                .mapToObj(row -> new Row(List.of(new Run(Ink.PLAIN, "row")), row % height != 0, List.of()))
+                .toList();
     }
 }

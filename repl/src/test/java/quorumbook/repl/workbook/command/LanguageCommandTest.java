@@ -25,7 +25,7 @@ class LanguageCommandTest extends AtThePrompt {
     void switchingKeepsTheAttemptAndThePlaceInTheLesson() {
         dialogue.submit("/next");
         AttemptSession session = workbook.session();
-        String english = workbook.lesson().reading().text();
+        String english = workbook.lesson().reading().page().plainText();
 
         assertThat(dialogue.submit("/language 中文")).isEqualTo(Turn.DONE);
         assertThat(dialogue.submit("/language xx")).isEqualTo(Turn.FAILED);
@@ -33,7 +33,7 @@ class LanguageCommandTest extends AtThePrompt {
         dialogue.submit("/language en");
 
         assertThat(workbook.session()).isSameAs(session);
-        assertThat(workbook.lesson().reading().text()).isEqualTo(english);
+        assertThat(workbook.lesson().reading().page().plainText()).isEqualTo(english);
     }
 
     @Test

@@ -2,7 +2,12 @@ package quorumbook.repl.workbook.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import quorumbook.lessons.figure.Figure;
+import quorumbook.lessons.figure.FigureParser;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Part;
 
 class LessonHtmlTest {
     @Test
@@ -14,5 +19,24 @@ class LessonHtmlTest {
         assertThat(html)
                 .contains("<strong>bold</strong>", "&lt;b onclick", "&lt;script&gt;", ">plan</a>")
                 .doesNotContain("<b ", "<script", "<img", "javascript:");
+    }
+
+    @Test
+    void aFigureHasAllItsStepsAndItsTextsStayText() {
+        Figure figure = FigureParser.parse("lanes", """
+                        <i>title
+                        <u>a
+                        b
+                        1. A **first** <script>x</script>
+                           <u>a -> b: <img src=x>
+                        2. Second.
+                           b [<s>down]
+                        """).figure().orElseThrow();
+
+        String html = new LessonHtml().of(new Page(List.of(new Part.Drawing(figure))));
+
+        assertThat(html)
+                .containsSubsequence("<strong>first</strong>", "&lt;u&gt;a sends a message to b", "Second.")
+                .doesNotContain("<i>title", "<u>", "<script", "<img", "<s>");
     }
 }

@@ -1,0 +1,155 @@
+package quorumbook.repl.page.figure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.lessons.figure.Figure;
+import quorumbook.lessons.figure.Figure.Change;
+import quorumbook.lessons.figure.Figure.Event;
+import quorumbook.lessons.figure.Figure.Frame;
+import quorumbook.lessons.figure.Figure.Item;
+import quorumbook.lessons.figure.Figure.Row;
+
+/** Where the parts of a figure go, whatever draws them. Steps are counted from 0. */
+public record FigureLayout(Figure figure) {
+    /** One of the lines to the left of a znode. */
+    public enum Guide {
+        NONE,
+        PASSING,
+        BRANCH,
+        LAST_BRANCH
+    }
+
+    /**
+     * Adjacent rows of a group.
+     *
+     * @param level outlines on one level never share a row
+     */
+    public record Outline(Figure.Group group, int first, int last, int level) {}
+
+    /** @param lanes as they are when the event happens */
+    public record Happening(Event event, List<Row> lanes) {}
+
+    public Stream<Row> rows() {
+        return figure.frames().stream().flatMap(frame -> frame.rows().stream());
+    }
+
+    public Stream<Item> items() {
+        return rows().flatMap(row -> row.items().stream());
+    }
+
+    /** The columns of the longest log, or the latest time. */
+    public int extent() {
+        return IntStream.concat(
+                        items().mapToInt(Item::to),
+                        figure.frames().stream()
+                                .flatMap(frame -> frame.marks().stream())
+                                .mapToInt(Figure.Mark::at))
+                .reduce(1, Math::max);
+    }
+
+    /** Whether the step looks different from the one before it. */
+    public boolean changes(int step) {
+        if (step == 0) {
+            return true;
+        }
+        Frame now = figure.frames().get(step);
+        Frame before = figure.frames().get(step - 1);
+        return now.rows().stream().anyMatch(row -> row.isShown() && row.change() != Change.NONE)
+                || now.marks().size() != before.marks().size()
+                || now.groups().size() != before.groups().size()
+                || now.marks().stream().anyMatch(Figure.Mark::isNew)
+                || now.groups().stream().anyMatch(Figure.Group::isNew);
+    }
+
+    /** Each lane as it first appears. */
+    public List<Row> laneHeads() {
+        return IntStream.range(0, figure.start().rows().size())
+                .mapToObj(lane -> Stream.concat(Stream.of(figure.start()), figure.frames().stream())
+                        .map(frame -> frame.rows().get(lane))
+                        .filter(Row::isShown)
+                        .findFirst()
+                        .orElse(figure.start().rows().get(lane)))
+                .toList();
+    }
+
+    /** The first step also has the events that were written before it. */
+    public List<Happening> happenings(int step) {
+        Frame frame = figure.frames().get(step);
+        Frame before = step == 0 ? figure.start() : figure.frames().get(step - 1);
+        List<Row> lanes = new ArrayList<>(frame.rows());
+        for (int lane = 0; lane < lanes.size(); lane++) {
+            if (lanes.get(lane).change() == Change.STATUS) {
+                lanes.set(lane, before.rows().get(lane));
+            }
+        }
+        List<Happening> happenings = new ArrayList<>();
+        if (step == 0) {
+            before.events().forEach(event -> happenings.add(new Happening(event, before.rows())));
+        }
+        for (Event event : frame.events()) {
+            if (event.type() == Event.Type.STATUS) {
+                lanes.set(event.lane(), frame.rows().get(event.lane()));
+            }
+            happenings.add(new Happening(event, List.copyOf(lanes)));
+        }
+        return happenings;
+    }
+
+    public static List<Outline> outlines(Frame frame) {
+        List<Outline> outlines = new ArrayList<>();
+        for (Figure.Group group : frame.groups()) {
+            int level = 0;
+            while (isTaken(level, group, outlines)) {
+                level++;
+            }
+            for (int first : group.rows()) {
+                int last = first;
+                while (group.rows().contains(last + 1)) {
+                    last++;
+                }
+                if (!group.rows().contains(first - 1)) {
+                    outlines.add(new Outline(group, first, last, level));
+                }
+            }
+        }
+        return outlines;
+    }
+
+    private static boolean isTaken(int level, Figure.Group group, List<Outline> outlines) {
+        return outlines.stream()
+                .anyMatch(other ->
+                        other.level == level && other.group.rows().stream().anyMatch(group.rows()::contains));
+    }
+
+    /** One for each ancestor of the znode, the topmost first. */
+    public static List<Guide> guides(Frame frame, Row znode) {
+        List<String> paths =
+                frame.rows().stream().filter(Row::isShown).map(Row::name).toList();
+        List<Guide> guides = new ArrayList<>();
+        for (String path = znode.name(); !path.equals("/") && paths.contains(parent(path)); path = parent(path)) {
+            String parent = parent(path);
+            boolean isLast = paths.stream()
+                    .skip(paths.indexOf(path) + 1L)
+                    .noneMatch(later -> parent(later).equals(parent));
+            if (guides.isEmpty()) {
+                guides.add(isLast ? Guide.LAST_BRANCH : Guide.BRANCH);
+            } else {
+                guides.add(0, isLast ? Guide.NONE : Guide.PASSING);
+            }
+        }
+        return guides;
+    }
+
+    /** The last segment of the path, or all of it at the top of the tree. */
+    public static String znodeName(Frame frame, Row znode) {
+        return guides(frame, znode).isEmpty()
+                ? znode.name()
+                : znode.name().substring(znode.name().lastIndexOf('/') + 1);
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    }
+}

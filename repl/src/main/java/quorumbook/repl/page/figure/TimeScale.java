@@ -1,0 +1,82 @@
+package quorumbook.repl.page.figure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import quorumbook.lessons.figure.Figure;
+import quorumbook.lessons.figure.Figure.Item;
+
+/**
+ * Places the bars, moments and labels of a time line on a track of character columns, so that none covers another.
+ *
+ * @param extent the time at the end of the track
+ * @param width the columns that a label takes
+ * @param widthInBar the columns that a bar must have to hold that label
+ */
+public record TimeScale(int extent, int columns, ToIntFunction<String> width, ToIntFunction<String> widthInBar) {
+    public enum Form {
+        BAR,
+        /** Its label is too long, and stands below it. */
+        EMPTY_BAR,
+        LABEL,
+        MOMENT,
+        /** Near the end of the track, the label stands before the moment's sign. */
+        LATE_MOMENT
+    }
+
+    /**
+     * @param level 0 is the line of the bars, and the others are below it
+     * @param end the first column after it
+     */
+    public record Placed(Item item, Form form, int level, int start, int end) {}
+
+    public int column(int time) {
+        return time * columns / extent;
+    }
+
+    public List<Placed> place(Figure.Row row) {
+        List<Placed> placed = new ArrayList<>();
+        List<Item> labels = new ArrayList<>();
+        for (Item item : row.items()) {
+            int start = column(item.from());
+            int end = Math.max(start + 1, column(item.to()));
+            boolean isBar = item.shape() != Figure.Shape.MOMENT;
+            boolean holdsLabel = isBar && widthInBar.applyAsInt(item.text()) <= end - start;
+            if (isBar) {
+                placed.add(new Placed(item, holdsLabel ? Form.BAR : Form.EMPTY_BAR, 0, start, end));
+            }
+            if (!holdsLabel) {
+                labels.add(item);
+            }
+        }
+        labels.forEach(item -> placed.add(label(item, placed)));
+        return placed;
+    }
+
+    private Placed label(Item item, List<Placed> others) {
+        int at = column(item.from());
+        int length = width.applyAsInt(item.text());
+        if (item.shape() != Figure.Shape.MOMENT) {
+            return onFreeLevel(item, Form.LABEL, Math.max(0, Math.min(at, columns - length)), length, others);
+        }
+        boolean isLate = at + length + 2 > columns && at > length;
+        return onFreeLevel(
+                item, isLate ? Form.LATE_MOMENT : Form.MOMENT, isLate ? at - length - 1 : at, length + 2, others);
+    }
+
+    private static Placed onFreeLevel(Item item, Form form, int start, int length, List<Placed> others) {
+        int level = 0;
+        while (isTaken(level, start, start + length, others)) {
+            level++;
+        }
+        return new Placed(item, form, level, start, start + length);
+    }
+
+    /** Labels keep one column apart, and may touch a bar. */
+    private static boolean isTaken(int level, int start, int end, List<Placed> others) {
+        return others.stream().anyMatch(other -> {
+            int gap = other.form == Form.BAR || other.form == Form.EMPTY_BAR ? 0 : 1;
+            return other.level == level && other.start < end + gap && start < other.end + gap;
+        });
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.repl.page.look;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A grid of terminal cells to draw on. It grows as needed, and knows that a Han character takes two cells. */
+final class Canvas {
+    /** Its ink, which figures do not use, tells it from a space in a label. */
+    private static final Run BLANK = new Run(Ink.COMMENT, " ");
+
+    private static final Run SECOND_HALF = Run.plain("");
+
+    /** Each sign stands for exactly one character, unlike in {@link Glyphs}, so that columns stay aligned. */
+    private static final String SIGNS = "│┊─├┤└┘┐┼►◄✕▸◆★●○‖";
+
+    private static final String ASCII = "|:-++`'.+><x>**o.#";
+
+    private final Look look;
+    private final List<List<Run>> lines = new ArrayList<>();
+
+    Canvas(Look look) {
+        this.look = look;
+    }
+
+    int height() {
+        return lines.size();
+    }
+
+    /** Returns the column after the text. */
+    int put(int x, int y, Ink ink, String text) {
+        List<Run> line = line(y, x);
+        int at = x;
+        for (int point : text.codePoints().toArray()) {
+            String character = Character.toString(point);
+            int columns = Columns.of(point);
+            line(y, at + columns);
+            if (columns == 0 && at > 0) {
+                line.set(at - 1, new Run(ink, line.get(at - 1).text() + character));
+            }
+            for (int half = 0; half < columns; half++) {
+                line.set(at++, half == 0 ? new Run(ink, character) : SECOND_HALF);
+            }
+        }
+        return at;
+    }
+
+    /** Like {@link #put}, for lines and signs, which have a form in ASCII. */
+    int draw(int x, int y, Ink ink, String signs) {
+        StringBuilder shown = new StringBuilder();
+        for (int at = 0; at < signs.length(); at++) {
+            char sign = signs.charAt(at);
+            boolean isReplaced = look.signs() == Look.Signs.WORDS && SIGNS.indexOf(sign) >= 0;
+            shown.append(isReplaced ? ASCII.charAt(SIGNS.indexOf(sign)) : sign);
+        }
+        return put(x, y, ink, shown.toString());
+    }
+
+    /** Draws a sign of a vertical line, which passes behind text and crosses horizontal lines. */
+    void drawBehind(int x, int y, Ink ink, String sign) {
+        Run cell = line(y, x + 1).get(x);
+        if (cell.equals(BLANK)) {
+            draw(x, y, ink, sign);
+        } else if (cell.text().equals("─")) {
+            draw(x, y, ink, "┼");
+        }
+    }
+
+    int width() {
+        return rows().stream().mapToInt(Row::columns).reduce(0, Math::max);
+    }
+
+    List<Row> rows() {
+        return lines.stream().map(Canvas::row).toList();
+    }
+
+    private static Row row(List<Run> line) {
+        int end = line.size();
+        while (end > 0 && line.get(end - 1).text().isBlank()) {
+            end--;
+        }
+        List<Run> runs = new ArrayList<>();
+        for (Run written : line.subList(0, end)) {
+            Run cell = written.equals(BLANK) ? Run.plain(" ") : written;
+            int last = runs.size() - 1;
+            if (last >= 0 && (cell.text().isEmpty() || runs.get(last).ink() == cell.ink())) {
+                runs.set(last, new Run(runs.get(last).ink(), runs.get(last).text() + cell.text()));
+            } else {
+                runs.add(cell);
+            }
+        }
+        return new Row(runs);
+    }
+
+    private List<Run> line(int y, int columns) {
+        while (lines.size() <= y) {
+            lines.add(new ArrayList<>());
+        }
+        List<Run> line = lines.get(y);
+        while (line.size() < columns) {
+            line.add(BLANK);
+        }
+        return line;
+    }
+}

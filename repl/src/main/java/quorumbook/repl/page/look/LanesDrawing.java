@@ -1,0 +1,119 @@
+package quorumbook.repl.page.look;
+
+import java.util.Collections;
+import java.util.List;
+import quorumbook.lessons.figure.Figure;
+import quorumbook.lessons.figure.Figure.Event;
+import quorumbook.repl.page.figure.FigureLayout;
+import quorumbook.repl.page.figure.FigureWords;
+
+/** Draws a lanes figure in characters: one sequence diagram, to which each step adds its rows. */
+final class LanesDrawing {
+    private final FigureLayout layout;
+    private final Look look;
+    private final int width;
+    private final int laneWidth;
+
+    LanesDrawing(Figure figure, Look look, int width) {
+        this.layout = new FigureLayout(figure);
+        this.look = look;
+        this.width = width;
+        this.laneWidth = width / figure.start().rows().size();
+    }
+
+    /** Whether no name or status must be broken inside a word. */
+    boolean fits() {
+        return layout.laneHeads().stream()
+                .allMatch(
+                        lane -> Wrapping.widestWord(List.of(Run.plain(lane.name() + " " + lane.status()))) < laneWidth);
+    }
+
+    List<Row> head() {
+        Canvas canvas = new Canvas(look);
+        List<Figure.Row> lanes = layout.laneHeads();
+        for (int lane = 0; lane < lanes.size(); lane++) {
+            Figure.Row head = lanes.get(lane);
+            int below = centred(canvas, x(lane), 0, laneWidth - 1, new Run(Ink.STRONG, head.name()));
+            centred(canvas, x(lane), below, laneWidth - 1, new Run(RowsDrawing.ink(head.role()), head.status()));
+        }
+        return canvas.rows();
+    }
+
+    /** @param height the lifelines go on for at least so many rows */
+    List<Row> step(int step, int height) {
+        Canvas canvas = new Canvas(look);
+        for (FigureLayout.Happening happening : layout.happenings(step)) {
+            int top = canvas.height();
+            event(canvas, happening, top);
+            lifelines(canvas, happening.lanes(), top, canvas.height());
+        }
+        lifelines(canvas, layout.figure().frames().get(step).rows(), canvas.height(), height);
+        return canvas.rows();
+    }
+
+    private void event(Canvas canvas, FigureLayout.Happening happening, int y) {
+        Event event = happening.event();
+        int x = x(event.lane());
+        int room = Math.min(width, Math.max(2 * laneWidth, 26));
+        switch (event.type()) {
+            case MESSAGE, LOST_MESSAGE -> message(canvas, event, y);
+            case NOTE -> centred(canvas, x, y, room, new Run(Ink.CODE, "[" + event.label() + "]"));
+            case STATUS -> {
+                Ink ink = RowsDrawing.ink(happening.lanes().get(event.lane()).role());
+                centred(canvas, x, y, room, new Run(ink, "(" + FigureWords.status(event) + ")"));
+            }
+        }
+    }
+
+    /** The label stands in the arrow if there is room, and otherwise above it. */
+    private void message(Canvas canvas, Event event, int top) {
+        boolean isLost = event.type() == Event.Type.LOST_MESSAGE;
+        Ink ink = isLost ? Ink.BAD : Ink.PLAIN;
+        int from = x(event.lane());
+        List<Integer> tips = event.to().stream()
+                .map(lane -> x(lane) + Integer.signum(event.lane() - lane) * (isLost ? laneWidth / 4 + 1 : 1))
+                .toList();
+        int nearest = Collections.min(tips, (a, b) -> Math.abs(a - from) - Math.abs(b - from));
+        int left = Math.min(from, Collections.min(tips));
+        int right = Math.max(from, Collections.max(tips));
+        int length = Columns.of(event.label());
+        boolean isInline = length + 5 <= Math.abs(nearest - from);
+        int y = isInline ? top : centred(canvas, (left + right + 1) / 2, top, width, new Run(ink, event.label()));
+        canvas.draw(left, y, ink, "─".repeat(right - left + 1));
+        canvas.draw(from, y, ink, from == left ? "├" : from == right ? "┤" : "┼");
+        tips.forEach(tip -> canvas.draw(tip, y, ink, isLost ? "✕" : tip > from ? "►" : "◄"));
+        event.to().forEach(lane -> canvas.draw(x(lane), y, Ink.FAINT, "│"));
+        if (isInline && length > 0) {
+            canvas.put((from + nearest - length - 1) / 2, y, ink, " " + event.label() + " ");
+        }
+    }
+
+    /** Returns the row below the text. */
+    private int centred(Canvas canvas, int x, int top, int room, Run text) {
+        int y = top;
+        for (Row line : text.text().isEmpty() ? List.<Row>of() : Wrapping.rows(List.of(text), room, 0)) {
+            int start = Math.max(0, Math.min(x - line.columns() / 2, width - line.columns()));
+            int end = canvas.put(start, y, text.ink(), line.text());
+            // A lifeline that touches a word looks like one of its letters.
+            canvas.put(end, y, Ink.PLAIN, " ");
+            canvas.put(Math.max(0, start - 1), y++, Ink.PLAIN, start > 0 ? " " : "");
+        }
+        return y;
+    }
+
+    private void lifelines(Canvas canvas, List<Figure.Row> lanes, int from, int to) {
+        for (int y = from; y < to; y++) {
+            for (int lane = 0; lane < lanes.size(); lane++) {
+                Figure.Row row = lanes.get(lane);
+                String sign = row.role().isOutOfService() || row.change() == Figure.Change.REMOVED ? "┊" : "│";
+                if (row.isShown()) {
+                    canvas.drawBehind(x(lane), y, Ink.FAINT, sign);
+                }
+            }
+        }
+    }
+
+    private int x(int lane) {
+        return lane * laneWidth + laneWidth / 2;
+    }
+}

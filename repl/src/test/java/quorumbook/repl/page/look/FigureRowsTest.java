@@ -1,0 +1,148 @@
+package quorumbook.repl.page.look;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.figure.Figure;
+import quorumbook.lessons.figure.FigureParser;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
+
+class FigureRowsTest {
+    private static final Look DRAWN = new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS);
+    private static final Look ASCII = new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.REPAINTS);
+    private static final Look SPOKEN = new Look(Look.Colours.OFF, Look.Signs.WORDS, Look.Motion.APPENDS);
+
+    /** How a change is listed where there is no drawing. */
+    private static final String IN_WORDS = "\n   - ";
+
+    private static final Figure LANES = figure("lanes", """
+            A lost reply
+            client
+            zk1 [leader]
+            1. It asks.
+               client -> zk1: create
+               zk1: logs it
+            2. It dies.
+               zk1 -x client: done
+               zk1 [down]
+            """);
+    private static final Figure LOGS = figure("logs", """
+            A truncation
+            offset: 0 1 2
+            b1 [leader]: a b c?
+            b2: a | b
+            mark committed: 2
+            1. Before.
+            2. Nothing changes.
+            3. After.
+               b1 []: a b ~c
+            """);
+
+    private static Figure figure(String kind, String text) {
+        return FigureParser.parse(kind, text).figure().orElseThrow();
+    }
+
+    private static String text(Figure figure, Look look, int width) {
+        return FigureRows.of(figure, look, width).stream()
+                .map(row -> row.text().stripTrailing() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void lanesAreOneDiagramBesideTheCaptions() {
+        assertThat(text(LANES, DRAWN, 80)).isEqualTo("""
+                Figure: A lost reply
+
+                                                            client                  zk1
+                                                                                  leader
+                1. It asks.                                    ├────── create ──────►│
+                                                               │                 [logs it]
+                                                               │                     │
+                2. It dies.                                    │     ✕──── done ─────┤
+                                                               │                  (down)
+                """);
+    }
+
+    @Test
+    void laterStepsOfLanesKnowTheNamesToRepeatOnANewScreen() {
+        List<Row> rows = FigureRows.of(LANES, DRAWN, 80);
+
+        assertThat(rows.get(rows.size() - 2).heading().get(0).text()).containsSubsequence("client", "zk1");
+    }
+
+    @Test
+    void logsInANarrowAsciiTerminalStandBelowTheirCaptionsAndAreNotRepeated() {
+        assertThat(text(LOGS, ASCII, 56)).isEqualTo("""
+                Figure: A truncation
+                ( ) not yet safe   ~ ~ discarded   # a new segment
+
+                1. Before.
+                     offset           0   1 | 2
+                     b1      leader  [a] [b]|(c)
+                     b2              [a]#[b]|
+                                            ` committed
+
+                2. Nothing changes.
+
+                3. After.
+                     offset           0   1 | 2
+                   > b1              [a] [b]|~c~
+                     b2              [a]#[b]|
+                                            ` committed
+                """);
+    }
+
+    @Test
+    void aScreenReaderGetsTheChangesInWords() {
+        assertThat(text(LANES, SPOKEN, 80)).isEqualTo("""
+                Figure: A lost reply
+                1. It asks.
+                   - client
+                   - zk1 (leader)
+                   - client sends a message to zk1: create
+                   - zk1: logs it
+                2. It dies.
+                   - a message from zk1 to client is lost: done
+                   - zk1: down
+                """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void everyFigureOfTheCourseIsDrawnWithin80ColumnsAndStaysWithinANarrowerWindow(String language) {
+        Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+        try (Translator.Scope ignored = book.languages().load(language).selectForThread()) {
+            for (LessonId id : book.syllabus().lessons()) {
+                Translator.current()
+                        .lesson(book.lesson(id))
+                        .filledWith(
+                                book.lab(id).map(lab -> lab.given(1).values()).orElse(Map.of()))
+                        .blocks()
+                        .stream()
+                        .filter(Block.Figure.class::isInstance)
+                        .forEach(block -> assertFits(((Block.Figure) block).figure(), id + ":" + block.line()));
+            }
+        }
+    }
+
+    private static void assertFits(Figure figure, String where) {
+        for (Look look : List.of(DRAWN, ASCII)) {
+            assertThat(text(figure, look, 80)).as(where).doesNotContain(IN_WORDS);
+            for (int width : List.of(80, 60, 40)) {
+                assertThat(FigureRows.of(figure, look, width))
+                        .allSatisfy(row -> assertThat(row.columns())
+                                .as("%s: %s", where, row.text())
+                                .isLessThanOrEqualTo(width));
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package quorumbook.repl.workbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import quorumbook.lessons.Block;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+
+class PositionTest {
+    private static final String ID = "zookeeper/first-watch";
+
+    /** The released steps were r, r, prrr, prrprr, rr, the checks and the closing text. */
+    private final Lesson rewritten = lesson("t r t r t p t rr t r t prr t prr t r t r t cc t");
+
+    private final Book book = Book.in(Path.of(System.getProperty("quorumbook.home")));
+
+    /** Each letter is a block: text, run, predict or check. */
+    private static Lesson lesson(String letters) {
+        List<Block> blocks = new ArrayList<>();
+        for (char letter : letters.replace(" ", "").toCharArray()) {
+            blocks.add(
+                    switch (letter) {
+                        case 'r' -> new Block.Run(Block.Language.ZK, "zk ls /", 1);
+                        case 'p' -> new Block.Predict("question", "Which?", 1);
+                        case 'c' -> new Block.CheckHints("check", List.of("a hint"), 1);
+                        default -> new Block.Prose("Text.", 1);
+                    });
+        }
+        return new Lesson(LessonId.of(ID), "Title", blocks, Path.of("lesson.md"));
+    }
+
+    private static Standing journal(String id, String... lines) {
+        return Standing.of(Stream.of(lines)
+                .map(line -> Standing.entry(line.split(" ")[0], id, line.split(" ")[1]))
+                .toList());
+    }
+
+    @Test
+    void aReleasedStepOpensWhereItsFirstExampleIsNow() {
+        assertThat(Stream.of(0, 1, 2, 3, 4, 5, 6, 99)
+                        .map(step -> Position.stepIn(rewritten, journal(ID, "step " + step), true)))
+                .containsExactly(0, 1, 2, 5, 7, 9, 10, 10);
+    }
+
+    @Test
+    void aTeachersLessonKeepsItsNumberUntilItHasAPosition() {
+        assertThat(Position.stepIn(rewritten, journal(ID, "step 5"), false)).isEqualTo(5);
+        assertThat(Position.stepIn(rewritten, journal(ID, "step 5", "position task"), false))
+                .isEqualTo(9);
+    }
+
+    @Test
+    void aStepThatAnEarlierReleaseStoredLaterReplacesThePosition() {
+        assertThat(Position.stepIn(rewritten, journal(ID, "step 9", "position task", "step 1"), true))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void everyStepOfTheCourseOpensAgainAtItself() {
+        for (LessonId id : book.syllabus().lessons()) {
+            List<Step> steps = Step.of(book.lesson(id));
+            for (int step = 0; step < steps.size(); step++) {
+                Standing saved = journal(id.toString(), "step 0", "position " + Position.of(steps, step));
+                assertThat(Position.stepIn(book.lesson(id), saved, true))
+                        .as("%s", id)
+                        .isEqualTo(step);
+            }
+        }
+    }
+
+    @Test
+    void aLearnerWhoLeftAReleasedLessonAtItsTaskIsStillThere() {
+        Map.of(ID, 5, "zookeeper/tree", 7, "kafka/min-in-sync", 6, "kafka/acks", 5)
+                .forEach((id, step) -> {
+                    Lesson lesson = book.lesson(LessonId.of(id));
+                    int now = Position.stepIn(lesson, journal(id, "step " + step), true);
+                    assertThat(new Reading(lesson, Map.of(), now).isAtTask())
+                            .as(id)
+                            .isTrue();
+                });
+    }
+}
