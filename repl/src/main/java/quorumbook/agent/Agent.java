@@ -24,6 +24,7 @@ public final class Agent {
     private final FrameOutput out = new FrameOutput(new FileOutputStream(FileDescriptor.out));
     private final Printed printed = new Printed(out);
     private final Typed typed = new Typed(out);
+    private final ThreadUsage threads = new ThreadUsage(() -> send(Channel.THREADS, new byte[0]));
     private final Commands commands = new Commands(new SnippetLoader(Optional.empty()), typed, this::drain);
     private final BlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>();
     private Optional<Doors> doors = Optional.empty();
@@ -52,6 +53,7 @@ public final class Agent {
         Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "quorumbook-leave"));
         daemon(this::performAll, "quorumbook-commands");
         out.greet();
+        daemon(threads::sampleUntilExceeded, "quorumbook-thread-usage");
         try {
             listen();
         } catch (OutOfMemoryError e) {
@@ -98,7 +100,9 @@ public final class Agent {
     private void performAll() {
         try {
             while (true) {
-                out.write(Channel.REPLY, commands.perform(waiting.take()));
+                byte[] reply = commands.perform(waiting.take());
+                threads.sample();
+                out.write(Channel.REPLY, reply);
             }
         } catch (OutOfMemoryError e) {
             Runtime.getRuntime().halt(OUT_OF_MEMORY);

@@ -29,5 +29,7 @@ public enum Channel {
     /** From the agent: an {@link InstanceResult}. */
     RESULT,
     /** To the agent: the id of the instance whose log is wanted, or 0. From the agent: a {@link LogBatch}. */
-    LOG
+    LOG,
+    /** From the agent: the JVM needs more threads than a sandbox allows. No payload. */
+    THREADS
 }

@@ -28,7 +28,7 @@ final class Instances {
         used = true;
         int id = in.readInt();
         RUNNING.put(id, new Instance(id, Environment.read(in), typed));
-        return Message.of(Answer.VALUE, Integer.toString(Thread.activeCount()));
+        return Message.of(Answer.VALUE, Long.toString(ThreadUsage.now()));
     }
 
     static byte[] call(DataInputStream in) throws IOException {

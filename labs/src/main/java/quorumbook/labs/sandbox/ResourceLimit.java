@@ -3,7 +3,7 @@ package quorumbook.labs.sandbox;
 import java.util.Locale;
 import quorumbook.labs.text.Texts;
 
-/** A resource of which an untrusted program may use only a limited amount. */
+/** A resource of which an untrusted program may use only a limited amount, or nothing. */
 public enum ResourceLimit {
     PROCESSES("started more processes and threads than it may"),
     MEMORY("took more memory than it may"),
@@ -12,7 +12,12 @@ public enum ResourceLimit {
     TIME("ran longer than it may"),
     COMPILATION("took longer or more memory to compile than it may"),
     /** By what it sends to the lab's servers, and has them send back. */
-    TRAFFIC("exchanged more with the servers than it may");
+    TRAFFIC("exchanged more with the servers than it may"),
+    FILES("used files, but each JVM in a sandbox has only its own empty /tmp"),
+    NETWORK("used the network, but a JVM in a sandbox reaches only the servers of the exercise"),
+    PROGRAMS("ran another program or native code, but a sandbox has none of this machine's programs"),
+    ENVIRONMENT("read environment variables, but a sandbox has none of this machine's variables"),
+    MODULES("used a module of the JDK that the JRE in a sandbox may lack");
 
     private final String words;
 

@@ -16,6 +16,9 @@ import quorumbook.labs.cell.Shelf;
  */
 public record SandboxSpec(
         List<Path> jars, List<String> options, String mainClass, int heapMegabytes, Optional<Shelf> shelf) {
+    /** The limit of a JVM's direct buffers. */
+    public static final int DIRECT_MEGABYTES = 64;
+
     public SandboxSpec {
         jars = List.copyOf(jars);
         options = List.copyOf(options);

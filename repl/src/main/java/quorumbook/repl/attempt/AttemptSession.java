@@ -3,6 +3,7 @@ package quorumbook.repl.attempt;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
@@ -16,9 +17,11 @@ import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
+import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.engine.Evaluation;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.runtime.SandboxRestrictions;
 
 /**
  * One attempt at a lab: its values, its cluster, what was typed, and the last report. The prompt, the playground and the
@@ -204,6 +207,10 @@ public final class AttemptSession {
             around.beforeCheck();
             Report report = attempt.check();
             latestReport = Optional.of(report);
+            Set<ResourceLimit> unenforced = interpreters().takeUnenforcedLimits();
+            if (!unenforced.isEmpty()) {
+                screen().show(SandboxRestrictions.warning(unenforced));
+            }
             listener.checked(report);
             host.afterCheck();
             return report;

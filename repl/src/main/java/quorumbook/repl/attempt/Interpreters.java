@@ -2,15 +2,18 @@ package quorumbook.repl.attempt;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.fault.Demands;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Completeness;
 import quorumbook.repl.engine.Connections;
@@ -50,6 +53,7 @@ public final class Interpreters implements AutoCloseable {
     private final CommandLineTools tools;
     private final Supplier<Optional<String>> unstarted;
     private final Optional<Sandbox> sandbox;
+    private final List<ProcessGround> outsideSandbox;
     private Optional<LearnerJava> java = Optional.empty();
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
@@ -61,7 +65,9 @@ public final class Interpreters implements AutoCloseable {
             Supplier<LearnerJava> opening,
             Supplier<Optional<String>> unstarted,
             CommandLineTools tools,
-            Optional<Sandbox> sandbox) {
+            Optional<Sandbox> sandbox,
+            List<ProcessGround> outsideSandbox) {
+        this.outsideSandbox = outsideSandbox;
         this.sandbox = sandbox;
         this.screen = output.screen();
         this.output = output;
@@ -95,7 +101,8 @@ public final class Interpreters implements AutoCloseable {
                 () -> LearnerJava.open(LearnerArchive.settings().on(ground), output),
                 ground::trouble,
                 new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
-                Optional.empty());
+                Optional.empty(),
+                List.of(ground, station.workers()));
     }
 
     /**
@@ -118,7 +125,8 @@ public final class Interpreters implements AutoCloseable {
                 () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
                 sandbox.ground()::trouble,
                 new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),
-                Optional.of(sandbox));
+                Optional.of(sandbox),
+                List.of());
     }
 
     /** Why the learner's programs cannot be run here as the lab needs. A sandbox can be paused on every system. */
@@ -136,6 +144,18 @@ public final class Interpreters implements AutoCloseable {
     /** What this submission has run into so far, such as {@code limit: memory}, each with what happened. */
     public List<String> limits() {
         return sandbox.map(Sandbox::limits).orElse(List.of());
+    }
+
+    /** Adds to {@link #limits} the restrictions of the sandbox that may be why this submission did not pass. */
+    public void explainFailure(String submission, Lab lab) {
+        sandbox.ifPresent(each -> each.explainFailure(submission, lab));
+    }
+
+    /** The limits that a sandbox would have enforced since the last call. In a sandbox there are none. */
+    Set<ResourceLimit> takeUnenforcedLimits() {
+        Set<ResourceLimit> limits = EnumSet.noneOf(ResourceLimit.class);
+        outsideSandbox.forEach(ground -> limits.addAll(ground.takeLimits()));
+        return limits;
     }
 
     /** Whether a stranger sent so much that the servers are not as good as new, however clean they look. */
@@ -180,6 +200,8 @@ public final class Interpreters implements AutoCloseable {
         }
         // Before any JVM runs: what it has is settled when it starts.
         sandbox.ifPresent(each -> each.connect(attempt));
+        // An earlier attempt's are not this one's.
+        takeUnenforcedLimits();
         connected = Optional.of(attempt);
         attempt.bench()
                 .lend(programs.of(

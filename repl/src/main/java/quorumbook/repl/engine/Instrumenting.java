@@ -37,7 +37,7 @@ final class Instrumenting {
         try {
             ClassReader reader = new ClassReader(classFile);
             ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-            reader.accept(visitor.apply(writer, Type.getObjectType(reader.getClassName())), 0);
+            reader.accept(visitor.apply(new PortableCallSites(writer), Type.getObjectType(reader.getClassName())), 0);
             return writer.toByteArray();
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             // The JDK is newer than ASM, or a method became too large. The class works as it is.

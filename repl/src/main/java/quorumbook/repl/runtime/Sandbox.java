@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Run;
@@ -19,18 +19,13 @@ import quorumbook.repl.engine.Failure;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.Result;
 import quorumbook.repl.engine.Settings;
+import quorumbook.repl.engine.jvm.LimitErrors;
 import quorumbook.repl.engine.jvm.SandboxGround;
 
 /** Where one stranger's submission runs, and what it has run into. */
 public final class Sandbox {
     /** What is kept of what a submission prints, for whoever reads its transcript. */
     private static final long MOST_CHARACTERS = 1 << 20;
-
-    private static final Pattern NO_MORE_PROCESSES = Pattern.compile(
-            "unable to create (new )?native thread|Resource temporarily unavailable|process/resource limits reached"
-                    + "|error=11\\b");
-    private static final Pattern NO_SPACE =
-            Pattern.compile("No space left on device|File too large|Disk quota exceeded|Read-only file system");
 
     private final SandboxGround ground;
     private final Settings settings;
@@ -74,15 +69,13 @@ public final class Sandbox {
 
     private void judge(Optional<Failure> first) {
         for (Optional<Failure> next = first; next.isPresent(); next = next.flatMap(Failure::cause)) {
-            String message = next.get().headline();
-            if (NO_MORE_PROCESSES.matcher(message).find()) {
-                seen.add(ResourceLimit.PROCESSES);
-            } else if (message.startsWith("java.lang.OutOfMemoryError")) {
-                seen.add(ResourceLimit.MEMORY);
-            } else if (NO_SPACE.matcher(message).find()) {
-                seen.add(ResourceLimit.DISK);
-            }
+            LimitErrors.causeOf(next.get().headline()).ifPresent(seen::add);
         }
+    }
+
+    /** Adds the restrictions that may be why a submission did not pass. */
+    public void explainFailure(String submission, Lab lab) {
+        seen.addAll(SandboxRestrictions.metBy(submission, lab));
     }
 
     /** Each limit that was reached, in words: {@code "limit: output (printed more than it may)"}. */

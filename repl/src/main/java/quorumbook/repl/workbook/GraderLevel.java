@@ -14,8 +14,9 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.ClassPaths;
 import quorumbook.repl.runtime.OwnLibraries;
+import quorumbook.repl.runtime.SandboxRestrictions;
 
-/** Warns of Java that works on the learner's JDK and that the grader's older Java would refuse, and of libraries that the grader lacks. */
+/** Warns of what works on the learner's machine and not on the grader's: newer Java, other libraries, and what a sandbox restricts. */
 public final class GraderLevel {
     private GraderLevel() {}
 
@@ -26,7 +27,10 @@ public final class GraderLevel {
                 .forEach(library -> page.line(Span.warning(Message.of(
                         "Your solution of {0} uses {1} from --class-path, which the grader does not have. Change that before you hand in.",
                         exercise, library.getFileName()))));
-        return page.page(newerJava(book, exercise, submission)).done();
+        return page.page(SandboxRestrictions.warning(
+                        SandboxRestrictions.metBy(submission, book.lab(exercise).orElseThrow())))
+                .page(newerJava(book, exercise, submission))
+                .done();
     }
 
     /** Decides which imports and predefined names the lab has. */

@@ -1,11 +1,10 @@
 package quorumbook.labs.sandbox.container;
 
 import com.github.dockerjava.api.model.HostConfig;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cell.Shelf;
@@ -29,7 +28,6 @@ import quorumbook.labs.sandbox.SandboxedJvm;
 /** Provides sandboxes as containers on the local Docker engine, from an image that has {@code java} on its path. */
 public final class ContainerSandbox implements SandboxProvider {
     private static final String SETTING = "QUORUMBOOK_IMAGE_SANDBOX";
-    private static final Pattern RELEASE = Pattern.compile("version \"([0-9]+)");
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerSandbox.class);
 
@@ -67,11 +65,15 @@ public final class ContainerSandbox implements SandboxProvider {
 
     @Override
     public int java(Run run) {
-        Ready at = ready(run);
-        String mark = "java-of-" + at.image().shortId();
-        Optional<byte[]> known = at.cache().read(mark);
+        return java(ready(run)).release();
+    }
+
+    private static ImageJava java(Ready at) {
+        String mark = "jvm-of-" + at.image().shortId();
+        Optional<ImageJava> known =
+                at.cache().read(mark).flatMap(bytes -> ImageJava.read(new String(bytes, StandardCharsets.UTF_8)));
         if (known.isPresent()) {
-            return known.get()[0];
+            return known.get();
         }
         String said = String.join(
                 "\n",
@@ -82,26 +84,24 @@ public final class ContainerSandbox implements SandboxProvider {
                                 Map.of(),
                                 docker -> docker.createContainerCmd(at.image().name())
                                         .withEntrypoint("java")
-                                        .withCmd("-version")
+                                        .withCmd(ImageJava.QUESTION)
                                         .withLabels(at.labels().ofRun())
                                         .withHostConfig(
                                                 HostConfig.newHostConfig().withNetworkMode("none")))
                         .said());
-        Matcher matcher = RELEASE.matcher(said);
-        if (!matcher.find()) {
-            throw new ClusterException("The image " + at.image().name() + " has no Java that says its version. Set "
-                    + SETTING + " to another image.");
-        }
-        byte release = (byte) Integer.parseInt(matcher.group(1));
-        at.cache().write(mark, new byte[] {release});
-        return release;
+        ImageJava java = ImageJava.read(said)
+                .orElseThrow(
+                        () -> new ClusterException("The image " + at.image().name()
+                                + " has no Java that says its version. Set " + SETTING + " to another image."));
+        at.cache().write(mark, said.getBytes(StandardCharsets.UTF_8));
+        return java;
     }
 
     @Override
     public SandboxedJvm open(SandboxSpec spec, Run run) {
         Ready at = ready(run);
         return ContainerJvm.open(at.engine(), () -> {
-            String volume = at.jars().of(spec.jars(), at.image().name());
+            String volume = at.jars().of(spec.jars(), at.image().name(), java(at).natives());
             SandboxImage image = new SandboxImage(at.image().name(), volume, at.labels());
             return docker -> image.command(docker, spec);
         });

@@ -21,7 +21,7 @@ import quorumbook.labs.sandbox.SandboxSpec;
 /**
  * The container settings of a sandbox. The kernel enforces every restriction, not Java.
  *
- * @param jars the volume with its class path
+ * @param jars the volume with its class path and the native libraries from it
  */
 record SandboxImage(String image, String jars, Labels labels) {
     static final String JARS = "/quorumbook-jars";
@@ -47,7 +47,10 @@ record SandboxImage(String image, String jars, Labels labels) {
                 .withCmd(arguments(spec))
                 .withUser(USER)
                 .withWorkingDir(HOME)
-                .withHostName("cell")
+                // Without a network, no other name would resolve, and InetAddress.getLocalHost() would throw.
+                .withHostName("localhost")
+                // Java takes the encoding of file names from the C library's locale.
+                .withEnv("LC_ALL=C.UTF-8")
                 .withLabels(labels.ofRun())
                 .withStdinOpen(true)
                 .withStdInOnce(true)
@@ -60,7 +63,9 @@ record SandboxImage(String image, String jars, Labels labels) {
 
     private static List<String> arguments(SandboxSpec spec) {
         List<String> arguments = new ArrayList<>(spec.options());
-        arguments.addAll(List.of("-Xmx" + spec.heapMegabytes() + "m", "-XX:MaxDirectMemorySize=64m"));
+        arguments.addAll(List.of(
+                "-Xmx" + spec.heapMegabytes() + "m", "-XX:MaxDirectMemorySize=" + SandboxSpec.DIRECT_MEGABYTES + "m"));
+        arguments.addAll(NativeLibraries.OPTIONS);
         arguments.addAll(List.of("-Djava.io.tmpdir=" + HOME, "-Duser.home=" + HOME));
         arguments.addAll(List.of("-cp", classPath(spec), spec.mainClass()));
         return arguments;

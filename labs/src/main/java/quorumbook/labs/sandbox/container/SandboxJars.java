@@ -13,11 +13,13 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.container.ContainerNode;
 import quorumbook.labs.cluster.container.Engine;
 import quorumbook.labs.cluster.container.ImageInfoCache;
@@ -25,8 +27,8 @@ import quorumbook.labs.cluster.container.Labels;
 import quorumbook.labs.cluster.container.Tar;
 
 /**
- * A read-only volume with the class path of a sandbox. It is created once for the same jars, and later runs reuse it.
- * A mounted host folder would have to be world-readable, and would reveal its path.
+ * A read-only volume with the class path of a sandbox and its native libraries. It is created once for the same jars, and later
+ * runs reuse it. A mounted host folder would have to be world-readable, and would reveal its path.
  */
 final class SandboxJars {
     private static final String LABEL = "quorumbook.cell";
@@ -44,12 +46,12 @@ final class SandboxJars {
     }
 
     /** The volume with these jars, made if need be. */
-    String of(List<Path> jars, String image) {
-        return made.computeIfAbsent(List.copyOf(jars), all -> make(all, image));
+    String of(List<Path> jars, String image, NativeLibraries natives) {
+        return made.computeIfAbsent(List.copyOf(jars), all -> make(all, image, natives));
     }
 
-    private String make(List<Path> jars, String image) {
-        String digest = digest(jars);
+    private String make(List<Path> jars, String image, NativeLibraries natives) {
+        String digest = digest(jars) + "-" + natives.architecture() + (natives.musl() ? "-musl" : "");
         String volume = "quorumbook-cell-" + labels.home().substring(0, 8) + "-" + digest;
         String mark = "cell-" + digest;
         if (cache.read(mark).isPresent() && exists(volume)) {
@@ -61,12 +63,12 @@ final class SandboxJars {
                         .withName(volume)
                         .withLabels(Map.of(LABEL, labels.home()))
                         .exec());
-        fill(volume, jars, image);
+        fill(volume, jars, image, natives);
         cache.write(mark, new byte[0]);
         return volume;
     }
 
-    private void fill(String volume, List<Path> jars, String image) {
+    private void fill(String volume, List<Path> jars, String image, NativeLibraries natives) {
         String carrier = engine.ask(
                 "creating a carrier",
                 docker -> docker.createContainerCmd(image)
@@ -78,7 +80,7 @@ final class SandboxJars {
                                 HostConfig.newHostConfig().withBinds(Bind.parse(volume + ":" + SandboxImage.JARS)))
                         .exec()
                         .getId());
-        try (InputStream archive = Tar.ofFiles(SandboxImage.JARS, jars)) {
+        try (InputStream archive = archive(jars, natives)) {
             engine.ask("copying jars to a volume", COPYING, docker -> {
                 docker.copyArchiveToContainerCmd(carrier)
                         .withRemotePath("/")
@@ -91,6 +93,17 @@ final class SandboxJars {
                     "The jars for strangers' programs cannot be copied (" + e.getMessage() + ").", e);
         } finally {
             ContainerNode.remove(engine, carrier, false);
+        }
+    }
+
+    private static InputStream archive(List<Path> jars, NativeLibraries natives) throws IOException {
+        Path folder = Files.createTempDirectory("quorumbook-natives");
+        try {
+            List<Path> files = new ArrayList<>(jars);
+            files.addAll(natives.unpack(jars, folder));
+            return Tar.ofFiles(SandboxImage.JARS, files);
+        } finally {
+            Folders.delete(folder);
         }
     }
 

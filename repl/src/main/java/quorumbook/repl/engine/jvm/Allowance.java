@@ -56,8 +56,17 @@ final class Allowance {
             return mayGoOn(logged <= Math.max(MAX_LOG_BYTES, bounds.mostOutput()), ResourceLimit.OUTPUT);
         }
         boolean printed = frame.channel() == Channel.OUT || frame.channel() == Channel.ERR;
+        long before = heard;
         heard += frame.payload().length + (printed ? 0 : COST_OF_A_FRAME);
+        if (before <= Bounds.STRANGERS.mostOutput() && heard > Bounds.STRANGERS.mostOutput()) {
+            note(ResourceLimit.OUTPUT);
+        }
         return mayGoOn(heard <= bounds.mostOutput(), ResourceLimit.OUTPUT);
+    }
+
+    /** Records a sandbox's limit without ending the JVM. */
+    void note(ResourceLimit reached) {
+        ground.noted(reached);
     }
 
     /** So much more went on to a server, as {@link Gateway#heard} counts it, or came back in long answers. */

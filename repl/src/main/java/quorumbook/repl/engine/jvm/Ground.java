@@ -17,7 +17,7 @@ public interface Ground {
     /** Tells whether so much more may go on to servers, or come back: what counts is the traffic of all JVMs there together. */
     boolean lets(long traffic);
 
-    /** Is told what a JVM there was ended for. */
+    /** Is told of a sandbox's limit that a JVM there has reached. Outside a sandbox the JVM goes on. */
     void noted(ResourceLimit limit);
 
     /** Is told that a JVM did not start there or was taken away, which is nobody's fault who would run in it. */

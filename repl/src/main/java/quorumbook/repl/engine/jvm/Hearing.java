@@ -95,10 +95,18 @@ final class Hearing {
             case REPORT -> allowance.mayGoOn(attendant.report(frame.payload()), ResourceLimit.OUTPUT);
             case ASK -> allowance.mayGoOn(attendant.question(), ResourceLimit.OUTPUT);
             case RESULT -> listener.result(InstanceResult.read(frame.payload()));
-            case LOG -> listener.log(LogBatch.read(frame.payload()));
+            case LOG -> log(LogBatch.read(frame.payload()));
+            case THREADS -> allowance.note(ResourceLimit.PROCESSES);
             case LEAVING -> leave();
             default -> throw new IOException("not for a workbook: " + frame.channel());
         }
+    }
+
+    private void log(LogBatch batch) {
+        if (!allowance.bounds().hasNetwork()) {
+            batch.entries().stream().flatMap(LimitErrors::causesOf).forEach(allowance::note);
+        }
+        listener.log(batch);
     }
 
     /** The template never comes from the frame, where a submission could repeat a placeholder until our memory is full. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.agent.Agent;
+import quorumbook.labs.sandbox.SandboxSpec;
 
 /**
  * How a JVM with our agent is started.
@@ -30,6 +31,20 @@ public record Launch(
     private static final int CACHES_SINCE = 25;
     /** The first that speaks of native access on the screen. */
     private static final int WARNS_SINCE = 24;
+
+    /**
+     * A learner's code must behave the same at home as on the grader's machine. With two processors, half of them is not zero, and
+     * {@code CompletableFuture} gives each task a thread, so that tasks which block cannot exhaust the common pool.
+     */
+    private static final List<String> SAME_EVERYWHERE = List.of(
+            "-Dfile.encoding=UTF-8",
+            "-Duser.language=en",
+            "-Duser.country=US",
+            "-Duser.script=",
+            "-Duser.variant=",
+            "-Duser.timezone=UTC",
+            "-XX:ActiveProcessorCount=2",
+            "-XX:MaxDirectMemorySize=" + SandboxSpec.DIRECT_MEGABYTES + "m");
 
     public Launch {
         classPath = List.copyOf(classPath);
@@ -125,8 +140,7 @@ public record Launch(
         }
         // System.console() is null from 22 on as it was before.
         command.add("-Djdk.console=java.base");
-        // A learner's String.format and toUpperCase must give the same at home as on the grader's machine.
-        command.addAll(List.of("-Dfile.encoding=UTF-8", "-Duser.language=en", "-Duser.country=US"));
+        command.addAll(SAME_EVERYWHERE);
         return command;
     }
 }

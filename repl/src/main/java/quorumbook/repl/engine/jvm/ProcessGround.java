@@ -2,12 +2,15 @@ package quorumbook.repl.engine.jvm;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.labs.text.Texts;
 
 /** Starts JVMs as processes, whose code is trusted as the user is, and remembers if one did not start. */
 public final class ProcessGround implements Ground {
+    private final Set<ResourceLimit> noted = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> trouble = Optional.empty();
 
     @Override
@@ -32,7 +35,14 @@ public final class ProcessGround implements Ground {
 
     @Override
     public void noted(ResourceLimit limit) {
-        // Nobody is judged by it.
+        noted.add(limit);
+    }
+
+    /** The limits that a sandbox would have enforced since the last call. */
+    public Set<ResourceLimit> takeLimits() {
+        Set<ResourceLimit> taken = Set.copyOf(noted);
+        noted.removeAll(taken);
+        return taken;
     }
 
     @Override

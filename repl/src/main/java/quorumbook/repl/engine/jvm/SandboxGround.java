@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import quorumbook.agent.PortableCalls;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cell.Shelf;
 import quorumbook.labs.cluster.Run;
@@ -25,6 +26,7 @@ public final class SandboxGround implements Ground, AutoCloseable {
     private final Run run;
     private final Set<ResourceLimit> noted = new ConcurrentSkipListSet<>();
     private final AtomicLong traffic = new AtomicLong();
+    private final AtomicLong lastPid = new AtomicLong(1_000);
     private volatile long mostTraffic = MOST_TRAFFIC;
     private volatile Optional<Shelf> shelf = Optional.empty();
     private volatile Optional<String> trouble = Optional.empty();
@@ -39,8 +41,9 @@ public final class SandboxGround implements Ground, AutoCloseable {
         List<Path> jars = new ArrayList<>(launch.classPath());
         jars.removeIf(Launch.agentPath()::equals);
         jars.add(AgentJar.of(run.folder()));
-        SandboxSpec spec =
-                new SandboxSpec(jars, launch.switches(), launch.mainClass(), launch.heapMegabytes()).with(shelf);
+        List<String> options = new ArrayList<>(launch.switches());
+        options.add("-D" + PortableCalls.PID + "=" + lastPid.incrementAndGet());
+        SandboxSpec spec = new SandboxSpec(jars, options, launch.mainClass(), launch.heapMegabytes()).with(shelf);
         return provider.open(spec, run);
     }
 

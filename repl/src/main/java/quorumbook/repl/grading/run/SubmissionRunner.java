@@ -189,6 +189,9 @@ public final class SubmissionRunner implements Runner {
                         .map(why -> Message.of(
                                 "A limit of time was reached, and nobody can tell by whose fault: {0}.", why)));
         Duration took = Duration.ofNanos(System.nanoTime() - start);
+        if (report.outcome() != Outcome.PASS) {
+            session.interpreters().explainFailure(submission, session.lab());
+        }
         List<String> reached = Stream.concat(inputs.limitsReached().stream(), session.interpreters().limits().stream())
                 .distinct()
                 .toList();

@@ -1,0 +1,68 @@
+package quorumbook.labs.sandbox.container;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * The native libraries in a sandbox's jars, such as the compression codecs. They would unpack themselves into the temporary
+ * folder, where nothing can be executed. So they are put beside the jars, and the JVM is told to look there.
+ *
+ * @param architecture of the image, as its Java names it
+ * @param musl whether the image's C library is musl
+ */
+record NativeLibraries(String architecture, boolean musl) {
+    private static final String ZSTD = "libzstd-jni.so";
+
+    /** lz4-java and Netty search the library path, and the other two have properties of their own. */
+    static final List<String> OPTIONS = List.of(
+            "-Djava.library.path=" + SandboxImage.JARS,
+            "-Dorg.xerial.snappy.lib.path=" + SandboxImage.JARS,
+            "-DZstdNativePath=" + SandboxImage.JARS + "/" + ZSTD);
+
+    private static final Map<String, String> SPELLINGS = Map.of("amd64", "amd64|x86_64", "aarch64", "aarch_?64|arm64");
+
+    /** Writes those for this image into the folder, and returns them. */
+    List<Path> unpack(List<Path> jars, Path folder) throws IOException {
+        Map<String, Path> unpacked = new TreeMap<>();
+        for (Path jar : jars) {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+                // A build for musl comes last, and so replaces the usual one.
+                for (ZipEntry entry : zip.stream()
+                        .filter(each -> fits(each.getName().toLowerCase(Locale.ROOT)))
+                        .sorted(Comparator.comparing(each -> each.getName().contains("musl")))
+                        .toList()) {
+                    String name = fileName(entry);
+                    try (InputStream content = zip.getInputStream(entry)) {
+                        Files.copy(content, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+                    }
+                    unpacked.put(name, folder.resolve(name));
+                }
+            }
+        }
+        return List.copyOf(unpacked.values());
+    }
+
+    private boolean fits(String path) {
+        return path.endsWith(".so")
+                && (path.contains("linux") || path.startsWith("meta-inf/native/"))
+                && !path.contains("android")
+                && (musl || !path.contains("musl"))
+                && path.matches(".*[/_-](?:" + SPELLINGS.getOrDefault(architecture, architecture) + ")[/.-].*");
+    }
+
+    /** Only zstd's has a version in its name. */
+    private static String fileName(ZipEntry entry) {
+        String name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
+        return name.startsWith("libzstd-jni") ? ZSTD : name;
+    }
+}
