@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
@@ -58,16 +57,20 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
             List<String> findings,
             boolean wantsAPerson) {}
 
-    /** @param steps is told the name of each step that begins */
-    Written write(List<AttemptResult> stored, List<String> remarks, Function<String, Progress> steps)
-            throws IOException {
+    /** Is told the name of each step that begins, and returns what counts its progress. */
+    @FunctionalInterface
+    interface Steps {
+        Progress begin(String step);
+    }
+
+    Written write(List<AttemptResult> stored, List<String> remarks, Steps steps) throws IOException {
         List<String> notes = new ArrayList<>();
         List<AttemptResult> results = group.term().equals(Term.NONE) ? stored : namedOnly(stored, notes);
         ClassGrades grades = ClassGrades.of(results, group.people(), group.scoring(rubric, store));
         GradebookFormat.Exercises exercises = exercises(results);
         List<String> changed = new GradeNotes(grades).changedSinceOverride();
         List<String> findings = new ArrayList<>(changed);
-        steps.apply("comparing the programs");
+        steps.begin("comparing the programs");
         findings.addAll(new GradeNotes(grades).samePrograms(book, store));
         group.overrides().exercises().stream()
                 .filter(id -> !exercises.assigned().contains(id))
@@ -108,17 +111,13 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
     }
 
     private List<Path> files(
-            ClassGrades grades,
-            GradebookFormat.Exercises exercises,
-            ClassInfo info,
-            List<String> notes,
-            Function<String, Progress> steps)
+            ClassGrades grades, GradebookFormat.Exercises exercises, ClassInfo info, List<String> notes, Steps steps)
             throws IOException {
         List<Scored> scored = grades.results();
         List<Path> files = new ArrayList<>();
         try (Translator.Scope ignored = book.translator().selectForThread()) {
-            files.add(pages(scored, info, steps.apply("writing the pages")));
-            steps.apply("writing the tables");
+            files.add(pages(scored, info, steps.begin("writing the pages")));
+            steps.begin("writing the tables");
             MoodleFeedback.write(
                             out,
                             grades,
@@ -129,7 +128,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
         }
         files.add(VerdictTable.write(out, scored.stream().map(Scored::result).toList()));
         for (Format format : formats.results()) {
-            steps.apply(Message.of("writing the format {0}", format.name()));
+            steps.begin(Message.of("writing the format {0}", format.name()));
             // A file for each attempt would fill the screen.
             Path folder = out.resolve(format.name());
             List<Path> written = format.write(folder, scored, exercises.totals());
@@ -137,7 +136,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
             files.add(written.size() == 1 ? written.get(0) : folder);
         }
         for (GradebookFormat format : formats.gradebooks()) {
-            steps.apply(Message.of("writing the format {0}", format.name()));
+            steps.begin(Message.of("writing the format {0}", format.name()));
             Path folder = out.resolve(format.name());
             GradebookFormat.Written written = format.write(folder, grades, exercises);
             Leftovers.remove(folder, List.of(written.file()));

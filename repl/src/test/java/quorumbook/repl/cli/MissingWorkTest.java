@@ -48,6 +48,7 @@ class MissingWorkTest extends Listening {
         grade("ana");
         assertThat(attempts("ana")).isEqualTo(ana);
         assertThat(attempts("ben")).isEqualTo(ben);
+        assertThat(said()).contains("as judged earlier: the missing work of ben. To take");
 
         Folders.delete(list("ben").getParent());
         assertThat(grade("ana")).as(said()).isZero();

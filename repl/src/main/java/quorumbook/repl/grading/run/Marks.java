@@ -1,6 +1,6 @@
 package quorumbook.repl.grading.run;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public record Marks(List<AttemptResult> results) {
         Set<List<String>> judged = results.stream()
                 .map(result -> List.of(result.learner(), result.exercise(), result.submitted()))
                 .collect(Collectors.toSet());
-        Map<String, List<String>> later = new TreeMap<>();
+        Map<String, Set<String>> later = new TreeMap<>();
         for (Intake each : now) {
             each.exercises().forEach((exercise, handed) -> {
                 String sha256 = handed instanceof Handed.Text text ? text.sha256() : "";
@@ -54,12 +54,13 @@ public record Marks(List<AttemptResult> results) {
     /** Whose verdicts stay although the file is gone, or the learner. */
     public Optional<String> left(List<Intake> now) {
         Map<String, Set<String>> there = now.stream().collect(Collectors.toMap(Intake::learner, Marks::handedIn));
-        Map<String, List<String>> left = new TreeMap<>();
+        Map<String, Set<String>> left = new TreeMap<>();
         for (AttemptResult each : results) {
             boolean isThere = there.getOrDefault(each.learner(), Set.of()).contains(each.exercise())
                     || there.containsKey(each.learner()) && each.submitted().isEmpty();
             if (!isThere) {
-                note(left, each.exercise(), each.learner());
+                // Missing work is named once, not for each exercise of the course.
+                note(left, each.submitted().isEmpty() ? "the missing work" : each.exercise(), each.learner());
             }
         }
         return sentence(
@@ -80,11 +81,11 @@ public record Marks(List<AttemptResult> results) {
         return !(handed instanceof Handed.Unopened);
     }
 
-    private static void note(Map<String, List<String>> learners, String exercise, String learner) {
-        learners.computeIfAbsent(exercise, any -> new ArrayList<>()).add(learner);
+    private static void note(Map<String, Set<String>> learners, String exercise, String learner) {
+        learners.computeIfAbsent(exercise, any -> new LinkedHashSet<>()).add(learner);
     }
 
-    private static Optional<String> sentence(String beginning, Map<String, List<String>> learners, String end) {
+    private static Optional<String> sentence(String beginning, Map<String, Set<String>> learners, String end) {
         return learners.isEmpty()
                 ? Optional.empty()
                 : Optional.of(learners.entrySet().stream()
@@ -92,7 +93,7 @@ public record Marks(List<AttemptResult> results) {
                         .collect(Collectors.joining("; ", beginning, end)));
     }
 
-    private static String names(List<String> learners) {
+    private static String names(Set<String> learners) {
         return learners.size() <= MOST_NAMES ? String.join(", ", learners) : learners.size() + " learners";
     }
 }

@@ -52,7 +52,8 @@ class MarksTest {
         List<Intake> now = List.of(learner("ana", Map.of(ACKS, "2")));
 
         assertThat(marks.left(now))
-                .contains("Not handed in now, and on the pages as judged earlier: zookeeper/tree of ana, docs. "
+                .contains("Not handed in now, and on the pages as judged earlier: the missing work of docs;"
+                        + " zookeeper/tree of ana. "
                         + "To take one off, delete its folder in receipts.");
         assertThat(marks.overtaken(now)).isEmpty();
     }
