@@ -61,7 +61,9 @@ public final class LogSetup {
         // its start.
         System.setProperty(SETTING + "cacheOutputStream", "true");
         PrintStream standardError = System.err;
-        System.setErr(new PrintStream(log, false, StandardCharsets.UTF_8));
+        PrintStream stream = new PrintStream(log, false, StandardCharsets.UTF_8);
+        stream.flush(); // creates the file, so that every bug report can have it
+        System.setErr(stream);
         try {
             LoggerFactory.getLogger(LogSetup.class).info("Started on Java {}", Runtime.version());
         } finally {
