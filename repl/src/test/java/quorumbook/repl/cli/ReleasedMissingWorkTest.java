@@ -1,0 +1,73 @@
+package quorumbook.repl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Commit ee59c045 wrote this grades folder, with a receipt for each piece of missing work. Never regenerate it: users have such files. Ana
+ * has passed the first of two exercises, ben's zip is damaged, and cy has handed in nothing.
+ */
+class ReleasedMissingWorkTest extends Listening {
+    private static final Path RELEASED =
+            Path.of(System.getProperty("quorumbook.home"), "repl/src/test/resources/released/ee59c045");
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void copy() throws IOException {
+        try (Stream<Path> files = Files.walk(RELEASED)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, folder.resolve(RELEASED.relativize(file)));
+            }
+        }
+        Files.createDirectories(folder.resolve("class/cy/shop"));
+    }
+
+    @Test
+    void gradingAgainStoresNothingAndGivesTheSameTables() {
+        assertThat(grade()).as(said()).isEqualTo(2);
+
+        for (String file : new String[] {"csv/gradebook.csv", "csv/attempts.csv", "verdicts.csv", "index.jsonl"}) {
+            assertThat(folder.resolve("grades").resolve(file))
+                    .hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
+        }
+    }
+
+    @Test
+    void aWithdrawnZipAndANewLearnerGetTheirZeros() throws IOException {
+        Files.delete(folder.resolve("class/ben.zip"));
+        Files.createDirectories(folder.resolve("class/ben/shop"));
+        Files.createDirectories(folder.resolve("class/dee/shop"));
+
+        assertThat(grade()).as(said()).isZero();
+
+        assertThat(Files.readAllLines(folder.resolve("grades/csv/gradebook.csv")))
+                .containsExactly(
+                        "learner,shop/sign-retry,shop/sign-write,total,max,open,for a person to see,assigned total,assigned max",
+                        "ana,0.00,10.00,10.00,20.00,0.00,,10.00,10.00",
+                        "ben,0.00,0.00,0.00,20.00,0.00,,0.00,10.00",
+                        "cy,0.00,0.00,0.00,20.00,0.00,,0.00,10.00",
+                        "dee,0.00,0.00,0.00,20.00,0.00,,0.00,10.00");
+    }
+
+    private int grade() {
+        String[] arguments = {
+            "grade",
+            folder.resolve("class").toString(),
+            "--course=" + folder.resolve("course"),
+            "--out=" + folder.resolve("grades"),
+            "--format=csv",
+            "--trust",
+            "--runtime=processes"
+        };
+        return Quorumbook.run(arguments, (choice, course) -> 0);
+    }
+}

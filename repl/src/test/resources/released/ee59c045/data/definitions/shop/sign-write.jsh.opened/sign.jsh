@@ -1,0 +1,5 @@
+// The sign of the shop.
+
+void show(String shop, String text) throws Exception {
+    zk.setData(shop, text.getBytes(), -1);
+}
