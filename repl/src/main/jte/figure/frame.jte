@@ -16,7 +16,7 @@
     @for(int index = 0; index < frame.marks().size(); index++)
         !{Figure.Mark mark = frame.marks().get(index);}
         !{String place = "--at:" + mark.at() + ";--place:" + (index + 1);}
-        !{String look = (2 * mark.at() > view.layout().extent() ? "is-late" : "is-early") + (mark.isNew() ? " is-new" : "");}
+        !{String look = (2 * mark.at() >= view.layout().extent() ? "is-late" : "is-early") + (mark.isNew() ? " is-new" : "");}
         <div class="mark-line track ${look}" style="${place}"><i></i></div>
         <div class="mark-label track ${look}" style="${place}"><p><span>${mark.label()}</span></p></div>
     @endfor
