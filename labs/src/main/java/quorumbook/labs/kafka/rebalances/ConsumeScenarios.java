@@ -4,6 +4,7 @@ import static quorumbook.labs.kafka.rebalances.Service.PARTITIONS;
 import static quorumbook.labs.kit.WorkerGroup.PROCESSED;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,9 +23,6 @@ import quorumbook.labs.program.Halt;
 
 /** The scenarios for the learner's service. Each begins with one member that has processed the first records. */
 final class ConsumeScenarios {
-    /** Two such records stay a second below the limit for a poll, and three are a second above it. */
-    private static final Duration SLOW_RECORD = Duration.ofSeconds(2);
-
     private static final long POLL_LIMIT_MILLIS = 5_000;
     private static final long RESTART_MILLIS = 20_000;
 
@@ -58,8 +56,7 @@ final class ConsumeScenarios {
 
     void readSlowly() throws Exception {
         List<String> before = memberIds();
-        slowDown(4, SLOW_RECORD);
-        service.append(4, 1);
+        service.append(slowDownFor(Duration.ofSeconds(8)), 1);
         service.awaitAllProcessed();
         service.awaitAllProcessed();
         expectNoneRepeatedAfter(0);
@@ -134,8 +131,7 @@ final class ConsumeScenarios {
 
     /** The slow records give an automatic commit the time to overtake another thread's work. */
     void crashWithABacklog() throws Exception {
-        slowDown(3, SLOW_RECORD);
-        holdFirstInABacklog(6, 1);
+        holdFirstInABacklog(slowDownFor(Duration.ofSeconds(6)) + 3, 1);
         run.pauseForProgram(Duration.ofMillis(600), "a commit that the program does not wait for arrives");
         service.group.lastReport(first, PROCESSED).ifPresent(service.group::forget);
         run.step("member 1 is killed during this report", () -> service.crash(first));
@@ -149,6 +145,17 @@ final class ConsumeScenarios {
         service.start("member 2", "b");
         awaitTwoOwners(() -> false);
         service.awaitAllProcessed();
+    }
+
+    /** Makes the next records slow, and returns how many of them take that long in all. */
+    private int slowDownFor(Duration total) throws InterruptedException {
+        Duration each = first.kafkaClients().stream()
+                .flatMap(client -> SlowRecord.durationFor(client).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(SlowRecord.LONGEST);
+        int records = (int) total.dividedBy(each);
+        slowDown(records, each);
+        return records;
     }
 
     private void slowDown(int records, Duration each) {
