@@ -209,7 +209,7 @@ public final class AttemptSession {
             latestReport = Optional.of(report);
             Set<ResourceLimit> unenforced = interpreters().takeUnenforcedLimits();
             if (!unenforced.isEmpty()) {
-                screen().show(SandboxRestrictions.warning(unenforced));
+                screen().show(SandboxRestrictions.warning(lab(), unenforced));
             }
             listener.checked(report);
             host.afterCheck();

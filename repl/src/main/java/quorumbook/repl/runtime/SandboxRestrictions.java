@@ -68,13 +68,14 @@ public final class SandboxRestrictions {
     }
 
     /** For the learner, in the words that a result would have. Empty if there are no limits. */
-    public static Page warning(Set<ResourceLimit> limits) {
+    public static Page warning(Lab lab, Set<ResourceLimit> limits) {
         if (limits.isEmpty()) {
             return Page.empty();
         }
         Page.Writing page = Page.writing()
-                .line(Span.warning(
-                        "Your solution is graded in a sandbox, where it may fail. Check this before you hand in:"));
+                .line(Span.warning(Texts.of(
+                        "{0} is graded in a sandbox, where your solution may fail. Check this before you hand in:",
+                        lab.id())));
         limits.forEach(limit -> page.indented(2, Span.plain(Texts.of("  {0}", limit.note()))));
         return page.done();
     }

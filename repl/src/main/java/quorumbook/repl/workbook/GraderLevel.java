@@ -27,8 +27,8 @@ public final class GraderLevel {
                 .forEach(library -> page.line(Span.warning(Message.of(
                         "Your solution of {0} uses {1} from --class-path, which the grader does not have. Change that before you hand in.",
                         exercise, library.getFileName()))));
-        return page.page(SandboxRestrictions.warning(
-                        SandboxRestrictions.metBy(submission, book.lab(exercise).orElseThrow())))
+        Lab lab = book.lab(exercise).orElseThrow();
+        return page.page(SandboxRestrictions.warning(lab, SandboxRestrictions.metBy(submission, lab)))
                 .page(newerJava(book, exercise, submission))
                 .done();
     }
