@@ -45,13 +45,18 @@ public interface SandboxProvider {
      * @throws ClusterException if it has none, or they cannot be had here
      */
     static SandboxProvider need() {
-        SandboxProvider provider = ServiceLoader.load(SandboxProvider.class)
-                .findFirst()
-                .orElseThrow(
-                        () -> new ClusterException("This installation has nothing to hold strangers' programs in."));
+        SandboxProvider provider = installed();
         provider.missing().ifPresent(why -> {
             throw new ClusterException(why);
         });
         return provider;
+    }
+
+    /** The same, whether or not they can run here. */
+    static SandboxProvider installed() {
+        return ServiceLoader.load(SandboxProvider.class)
+                .findFirst()
+                .orElseThrow(
+                        () -> new ClusterException("This installation has nothing to hold strangers' programs in."));
     }
 }

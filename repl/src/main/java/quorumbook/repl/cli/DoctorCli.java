@@ -51,7 +51,7 @@ final class DoctorCli implements Callable<Integer> {
         }
         try {
             containers.pullAll(screen::busy);
-            SandboxProvider.need().pull(screen::busy);
+            SandboxProvider.installed().pull(screen::busy);
         } finally {
             screen.idle();
         }

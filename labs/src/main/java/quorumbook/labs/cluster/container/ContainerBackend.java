@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster.container;
 
 import com.github.dockerjava.api.exception.DockerException;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -8,7 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -21,6 +24,8 @@ import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.ClusterSpec.Initially;
+import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeSpec;
@@ -42,6 +47,9 @@ public final class ContainerBackend implements Backend {
 
     private final Map<String, String> environment;
     private final ClientPorts clientPorts;
+    /** The kinds of server that have started on this engine, and answered at their ports. */
+    private final Set<Software> proven = ConcurrentHashMap.newKeySet();
+
     private Optional<Engine> connected = Optional.empty();
 
     /** Configured by this program's environment and system properties. */
@@ -126,6 +134,26 @@ public final class ContainerBackend implements Backend {
         ClassData archives = archives(run);
         return new DriverCluster(
                 launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts));
+    }
+
+    /** A cluster that begins stopped starts no server, so a temporary one shows in time whether its images work here. */
+    @Override
+    public Cluster bringUp(
+            ClusterSpec spec, Run run, Duration deadline, Progress progress, Consumer<Cluster> launched) {
+        List<Software> software =
+                spec.nodes().stream().map(NodeSpec::software).distinct().toList();
+        if (spec.initially() == Initially.RUNNING) {
+            Cluster cluster = Backend.super.bringUp(spec, run, deadline, progress, launched);
+            proven.addAll(software);
+            return cluster;
+        }
+        for (Software each : software) {
+            if (!(spec instanceof HandInstalled) && !proven.contains(each)) {
+                ClusterSpec smallest = each == Software.ZOOKEEPER ? Ensemble.standalone() : ClassData.shape(each);
+                bringUp(smallest, run, deadline, progress, temporary -> {}).close();
+            }
+        }
+        return Backend.super.bringUp(spec, run, deadline, progress, launched);
     }
 
     /**

@@ -46,6 +46,11 @@ final class ContainerDriver implements ClusterDriver {
                 });
     }
 
+    /** See {@link ContainerNode#tryPorts}. */
+    void tryPorts() {
+        ContainerNode.tryPorts(List.copyOf(resources.nodes()), resources.networks());
+    }
+
     @Override
     public String runtime() {
         return ContainerBackend.NAME;
@@ -146,7 +151,9 @@ final class ContainerDriver implements ClusterDriver {
     @Override
     public Optional<String> explain(RuntimeException failure) {
         return failure instanceof DockerException
-                ? Optional.of(Texts.of("the Docker engine says: {0}", Engine.reason(failure)))
+                ? Optional.of(Texts.of(
+                        "the Docker engine says: {0} (--runtime processes needs no containers)",
+                        Engine.reason(failure)))
                 : Optional.empty();
     }
 

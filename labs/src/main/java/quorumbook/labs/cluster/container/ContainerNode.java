@@ -13,6 +13,7 @@ import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,6 +69,32 @@ public record ContainerNode(Engine engine, Labels labels, ContainerSpec containe
                 .withHostConfig(host);
         containerSpec.user().ifPresent(command::withUser);
         return command;
+    }
+
+    /**
+     * Publishes the ports of these nodes for a moment, without starting a server. The engine binds a port only when its container
+     * starts, and by then nobody can choose another.
+     */
+    static void tryPorts(List<ContainerNode> nodes, Networks networks) {
+        ContainerNode any = nodes.get(0);
+        List<PortBinding> ports = nodes.stream()
+                .map(node -> node.containerSpec.port())
+                .map(port -> new PortBinding(Ports.Binding.bindIpAndPort("127.0.0.1", port), ExposedPort.tcp(port)))
+                .toList();
+        OneShotContainer.run(
+                any.engine,
+                "trying the ports",
+                "",
+                Map.of(),
+                docker -> docker.createContainerCmd(any.containerSpec.image().name())
+                        .withEntrypoint("java")
+                        .withCmd("-version")
+                        .withExposedPorts(
+                                ports.stream().map(PortBinding::getExposedPort).toList())
+                        .withLabels(any.labels.ofRun())
+                        .withHostConfig(HostConfig.newHostConfig()
+                                .withNetworkMode(networks.access())
+                                .withPortBindings(ports)));
     }
 
     NodeId id() {

@@ -3,7 +3,9 @@ package quorumbook.labs.cluster.container;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,27 +29,40 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Engine {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final DockerClient docker;
+    private final EngineAddress address;
     private final ExecutorService calls = Executors.newCachedThreadPool(daemons("docker-call"));
+    private volatile Optional<DockerClient> client = Optional.empty();
 
-    private Engine(DockerClient docker) {
-        this.docker = docker;
+    private Engine(EngineAddress address) {
+        this.address = address;
+    }
+
+    /** The first question makes the connection, so that its deadline applies to that too. */
+    public static Engine connect(EngineAddress address) {
+        return new Engine(address);
     }
 
     /**
-     * Connects without Testcontainers' own start-up, which would wait for Ryuk's image (two minutes where it cannot be
-     * pulled) and, inside a container, for yet another image.
+     * Avoids Testcontainers' own start-up, which would wait for Ryuk's image (two minutes where it cannot be pulled) and, inside
+     * a container, for yet another image.
+     *
+     * <p>Testcontainers takes any failed ping for an old engine, and falls back to an API version that new engines refuse. So a
+     * client is kept only after it has had an answer.
      */
-    public static Engine connect(EngineAddress address) {
-        try {
-            return new Engine(DockerClientProviderStrategy.getClientForConfig(transport(address)));
-        } catch (RuntimeException e) {
-            throw new ClusterException(
-                    Texts.of(
-                            "Cannot connect to the Docker engine at {0} ({1}). Start it, or use --runtime processes.",
-                            address.uri(), e.getMessage()),
-                    e);
+    private DockerClient client() throws IOException {
+        Optional<DockerClient> known = client;
+        if (known.isPresent()) {
+            return known.get();
         }
+        DockerClient fresh = DockerClientProviderStrategy.getClientForConfig(transport(address));
+        try {
+            fresh.pingCmd().exec();
+        } catch (RuntimeException e) {
+            fresh.close();
+            throw new IOException(reason(e));
+        }
+        client = Optional.of(fresh);
+        return fresh;
     }
 
     /** For TLS, Testcontainers finds the certificates. */
@@ -69,7 +84,7 @@ public final class Engine {
     }
 
     public <T> T ask(String doing, Duration patience, Function<DockerClient, T> question) {
-        Future<T> answer = calls.submit(() -> question.apply(docker));
+        Future<T> answer = calls.submit(() -> question.apply(client()));
         try {
             return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
@@ -104,7 +119,11 @@ public final class Engine {
 
     /** The engine's own words, without the HTTP status and the JSON that docker-java leaves around them. */
     static String reason(Throwable failure) {
-        String message = rootMessage(failure).strip();
+        return reason(rootMessage(failure));
+    }
+
+    static String reason(String reply) {
+        String message = reply.strip();
         try {
             return JsonMapper.shared()
                     .readTree(message.substring(Math.max(0, message.indexOf('{'))))

@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Availability.Available;
 import quorumbook.labs.cluster.Availability.Unavailable;
@@ -25,6 +28,9 @@ public record EngineCheck(EngineAddress address, Images images) {
 
     private static final String OTHERWISE = "or use --runtime processes";
     private static final String PULL = "To pull now: quorumbook doctor --pull";
+    private static final String CGROUPS =
+            "Enable them in the kernel or, for a rootless engine, delegate them to your user.";
+    private static final String PODMAN = "\"Podman Engine\"";
     private static final Pattern VERSION = Pattern.compile("\"Version\":\"([^\"]+)\"");
     private static final Pattern MEMORY = Pattern.compile("\"MemTotal\":([0-9]+)");
     private static final long GIGABYTE = 1L << 30;
@@ -32,8 +38,34 @@ public record EngineCheck(EngineAddress address, Images images) {
     /** What answers at the address: its version, or why nothing does. */
     private record Answer(boolean isThere, String words) {}
 
-    public boolean engineAnswers() {
-        return engine().isThere();
+    /** Why no sandbox can run on this engine, and what to do; empty if one can. */
+    public Optional<String> sandboxObstacle() {
+        Answer engine = engine();
+        if (!engine.isThere()) {
+            return Optional.of(Texts.of(
+                    "The sandbox needs containers, but no Docker engine answers at {0} ({1}). Install or start Docker.",
+                    address.uri(), engine.words()));
+        }
+        return unenforcedLimits()
+                .map(limits -> Texts.of(
+                        "The Docker engine cannot enforce the limits of the sandbox, because it lacks these cgroup controllers: {0}. {1}",
+                        limits, Texts.of(CGROUPS)));
+    }
+
+    /** Without its controller, Docker drops a limit on memory or processes with only a warning, and refuses one on CPU. */
+    private Optional<String> unenforcedLimits() {
+        String info = reply("/info");
+        // Podman's CpuCfsQuota may be false although it can limit the CPU.
+        boolean tellsOfCpu = !reply("/version").contains(PODMAN);
+        String lacking = Stream.of(
+                        Map.entry("MemoryLimit", "memory"),
+                        Map.entry("PidsLimit", "pids"),
+                        Map.entry("CpuCfsQuota", "cpu"))
+                .filter(field -> info.contains("\"" + field.getKey() + "\":false"))
+                .map(Map.Entry::getValue)
+                .filter(controller -> tellsOfCpu || !controller.equals("cpu"))
+                .collect(Collectors.joining(", "));
+        return lacking.isEmpty() ? Optional.empty() : Optional.of(lacking);
     }
 
     Availability availability() {
@@ -84,6 +116,12 @@ public record EngineCheck(EngineAddress address, Images images) {
                         why,
                         "Servers run as processes unless you give --runtime containers.")));
         memory().ifPresent(findings::add);
+        unenforcedLimits()
+                .ifPresent(limits -> findings.add(new Finding(
+                        Level.NOTE,
+                        "sandbox",
+                        Texts.of("grade needs --trust, because the engine lacks these cgroup controllers: {0}", limits),
+                        CGROUPS)));
         List<String> missing = missingImages();
         for (String image : images.all()) {
             findings.add(
@@ -102,9 +140,20 @@ public record EngineCheck(EngineAddress address, Images images) {
 
     private Answer engine() {
         try {
-            String version =
-                    new EngineProbe(address).get("/version", ENGINE_WAKES).body();
-            Matcher matcher = VERSION.matcher(version);
+            EngineProbe.Reply version = new EngineProbe(address).get("/version", ENGINE_WAKES);
+            if (version.status() != 200) {
+                // Docker Desktop's socket answers so while its engine is starting or stuck.
+                return new Answer(
+                        false,
+                        Texts.of(
+                                "HTTP status {0}: {1}",
+                                Integer.toString(version.status()),
+                                Engine.reason(version.body())
+                                        .lines()
+                                        .findFirst()
+                                        .orElse("")));
+            }
+            Matcher matcher = VERSION.matcher(version.body());
             // The platform's own version may come first; the engine's follows it.
             return new Answer(
                     true, Texts.of("Docker engine {0}", matcher.find() ? matcher.group(1) : "of unknown version"));
@@ -132,7 +181,7 @@ public record EngineCheck(EngineAddress address, Images images) {
     /** Why labs would fail on this engine, or their faults would not work. */
     private Optional<String> unsupportedEngine() {
         String version = reply("/version");
-        if (version.contains("\"Podman Engine\"")) {
+        if (version.contains(PODMAN)) {
             // It ignores the network option that keeps an isolated server from its peers.
             return Optional.of("the engine is Podman, which cannot isolate a server");
         }

@@ -85,6 +85,9 @@ final class Launch {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase(Texts.of("starting {0}", spec.describe()));
                     driver.startAll();
+                } else {
+                    progress.phase("trying the ports");
+                    driver.tryPorts();
                 }
                 return driver;
             } catch (DockerException e) {

@@ -50,12 +50,7 @@ public final class ContainerSandbox implements SandboxProvider {
 
     @Override
     public Optional<String> missing() {
-        EngineAddress address = EngineAddress.find(environment);
-        if (new EngineCheck(address, images()).engineAnswers()) {
-            return Optional.empty();
-        }
-        return Optional.of("Strangers' programs are held in containers, and no Docker engine answers at "
-                + address.uri() + ". Install or start Docker.");
+        return new EngineCheck(EngineAddress.find(environment), images()).sandboxObstacle();
     }
 
     @Override

@@ -2,6 +2,7 @@ package quorumbook.labs.sandbox.container;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.CreateContainerResponse;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.container.ContainerNode;
@@ -19,9 +21,12 @@ record SandboxContainer(Engine engine, String id) {
     private static final Logger LOG = LoggerFactory.getLogger(SandboxContainer.class);
 
     static SandboxContainer create(Engine engine, Function<DockerClient, CreateContainerCmd> command) {
-        String id = engine.ask(
-                "creating a cell", docker -> command.apply(docker).exec().getId());
-        return new SandboxContainer(engine, id);
+        CreateContainerResponse created =
+                engine.ask("creating a cell", docker -> command.apply(docker).exec());
+        Stream.ofNullable(created.getWarnings())
+                .flatMap(Stream::of)
+                .forEach(warning -> LOG.warn("the engine warns of a sandbox's settings: {}", warning));
+        return new SandboxContainer(engine, created.getId());
     }
 
     /** Connects those streams; returns when they are. */

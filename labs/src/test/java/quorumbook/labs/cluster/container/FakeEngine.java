@@ -13,11 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Answers GET requests on a Unix socket with fixed JSON, chosen by the start of the path. Every other path gets a 404. */
 final class FakeEngine implements AutoCloseable {
     private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final Map<String, String> replies;
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private volatile boolean starting;
 
     FakeEngine(Path socket, Map<String, String> replies) throws IOException {
         this(replies);
@@ -60,7 +63,21 @@ final class FakeEngine implements AutoCloseable {
         }
     }
 
+    /** While it is starting, Docker Desktop answers every request with status 500. */
+    void setStarting(boolean is) {
+        starting = is;
+    }
+
+    /** The paths of all requests so far. */
+    List<String> requests() {
+        return List.copyOf(requests);
+    }
+
     private String reply(String path) {
+        requests.add(path);
+        if (starting) {
+            return "HTTP/1.1 500 Internal Server Error\r\nConnection: close\r\n\r\n{\"message\":\"Docker Desktop is starting\"}";
+        }
         Optional<String> body =
                 replies.keySet().stream().filter(path::startsWith).findFirst().map(replies::get);
         return "HTTP/1.1 %s\r\nConnection: close\r\n\r\n%s"

@@ -164,6 +164,23 @@ class ImagePullIT {
     }
 
     @Test
+    void aClusterThatBeginsStoppedFallsBackToo() {
+        image = proxy.address() + "/zk:broken";
+
+        try (Run run = Run.begin(state);
+                Cluster cluster = backend(RuntimeChoice.AUTO)
+                        .bringUp(
+                                Ensemble.of(3).stopped(),
+                                run,
+                                Duration.ofMinutes(1),
+                                Progress.silent(),
+                                launched -> {})) {
+            assertThat(cluster.runtime()).isEqualTo("processes");
+        }
+        assertThat(notices).singleElement().asString().contains("refused to start");
+    }
+
+    @Test
     void leavingTheLessonDuringAPullKeepsContainers() {
         proxy.set(Fault.STALLED);
         Backend backend = backend(RuntimeChoice.AUTO);
