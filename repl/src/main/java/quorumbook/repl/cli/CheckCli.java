@@ -123,8 +123,10 @@ final class CheckCli implements Callable<Integer> {
 
             screen.show(Measurements.of(book.lab(id).orElseThrow(), examined.report()));
             screen.show(Verdicts.result(examined.report()));
-            screen.stream(
-                    Screen.Stream.ERR, GraderLevel.warning(book, id, submission).translatedText());
+            GraderLevel.warning(book, id, submission)
+                    .translatedText()
+                    .lines()
+                    .forEach(line -> screen.stream(Screen.Stream.ERR, line + "\n"));
             screen.show(Page.of(Span.faint(Message.of("seed {0}", drawn))));
             writeFiles(examined.report(), submission, screen);
             if (examined.report().outcome() == Verdict.Outcome.PASS && isTestOfIde()) {
