@@ -23,7 +23,7 @@
             <h2 id="showcase">${Texts.of("This code works until something fails")}</h2>
             <p>${page.failure().get().introduction()} ${Texts.of("The check found this case on a real server. Step through it with the buttons or the arrow keys.")}
                 <a href="${at.to(page.lesson())}">${Texts.of("Lesson: {0}", site.title(page.lesson()))}</a></p>
-            <div class="case">$unsafe{page.failure().get().page().fragment()}</div>
+            <div class="case" data-first="0">$unsafe{page.failure().get().page().fragment()}</div>
         </section>
     @endif
     <section id="start" class="start">

@@ -17,17 +17,8 @@
     <p>${Texts.of("In the workbook:")} <code>/goto ${site.syllabus().shortName(page.id())}</code></p>
     @if(entry.difficulty().isPresent())<p>${Texts.of(entry.difficulty().get().word())}</p>@endif
     @if(entry.minutes().isPresent())<p>${Texts.of("{0} min", entry.minutes().getAsInt())}</p>@endif
-    @if(page.run().isPresent())<p class="jump"><a href="#run">${Texts.of("A recorded run")}&nbsp;↓</a></p>@endif
 </div>
 @for(LessonPage.Part part : page.parts())@template.site.part(part)@endfor
-@if(page.run().isPresent())
-    <section id="run" class="run">
-        <h2>${Texts.of("A recorded run")}</h2>
-        <p>${Texts.of("This run on real servers takes other steps than the exercise. Step through it with the buttons or the arrow keys.")}
-            <a href="${page.run().get()}">${Texts.of("Open it in the whole window")}</a></p>
-        <iframe src="${page.run().get()}" title="${Texts.of("A recorded run")}" loading="lazy"></iframe>
-    </section>
-@endif
 @if(!page.questions().isEmpty())
     <h2 id="quiz">${Texts.of("Test yourself")}</h2>
     @for(LessonPage.Quiz question : page.questions())

@@ -17,15 +17,13 @@ $unsafe{prose.html()}
         <pre class="output" tabindex="0"><samp>${example.output().get()}</samp></pre>
     @endif
 </div>
-@elseif(part instanceof LessonPage.Prediction prediction)
-<form class="prediction" data-question="${prediction.id()}">
-    <div id="predict-${prediction.id()}">$unsafe{prediction.html()}</div>
-    <div class="answer">
-        <input name="answer" required autocomplete="off" aria-label="${Texts.of("Your prediction")}" aria-describedby="predict-${prediction.id()}">
-        <button class="button" data-text-lock="${Texts.of("Lock in")}" data-text-change="${Texts.of("Change my answer")}">${Texts.of("Lock in")}</button>
-    </div>
-    <p class="locked" role="status" hidden>${Texts.of("The cluster decides whether you are right. In the workbook, type:")} <code></code></p>
-</form>
+@elseif(part instanceof quorumbook.repl.site.Prediction prediction)
+@template.site.prediction(prediction)
+@elseif(part instanceof LessonPage.Demo demo)
+<section id="run" class="run" aria-label="${Texts.of("A recorded run")}">
+    <p><strong>${Texts.of("A recorded run")}</strong> <a href="${demo.run()}">${Texts.of("Open it in the whole window")}</a></p>
+    <iframe src="${demo.run()}" title="${Texts.of("A recorded run")}" loading="lazy"></iframe>
+</section>
 @elseif(part instanceof LessonPage.Hints hints)
 <details class="hints">
     <summary>${Texts.of("What is checked, and hints")}</summary>

@@ -1,6 +1,7 @@
 @import quorumbook.labs.text.Texts
+@import quorumbook.repl.site.RunPage
 @import quorumbook.repl.workbook.web.StageView
-@param quorumbook.repl.site.SiteRenderer.RunPage page
+@param RunPage page
 <!DOCTYPE html>
 <html lang="${page.location().language()}">
 <head>
@@ -8,12 +9,15 @@
 <link rel="stylesheet" href="${page.location().asset("web.css")}">
 <link rel="stylesheet" href="${page.location().asset("run.css")}">
 <script defer src="${page.location().asset("web.js")}"></script>
+<script defer src="${page.location().asset("run.js")}"></script>
 </head>
 <body>
 <h1 id="heading" data-frames="${page.run().frames()}" hidden>${page.title()}</h1>
-@template.web.stage(page.run().stages().get(0))
+<div id="captions" aria-live="polite">@for(RunPage.Caption caption : page.captions())<p data-from="${caption.from()}">${caption.text()}</p>@endfor</div>
+@template.web.stage(page.opening())
 <footer>
     <button id="freeze" type="button" hidden></button>
+    <button id="play" type="button" data-text-play="${Texts.of("▶ Play")}" data-text-pause="${Texts.of("❚❚ Pause")}">${Texts.of("▶ Play")}</button>
     <button id="back" type="button" aria-keyshortcuts="ArrowLeft">${Texts.of("← Back")}</button>
     <button id="forward" type="button" aria-keyshortcuts="ArrowRight">${Texts.of("Forward →")}</button>
     <input id="position" type="range" min="0" max="0" aria-label="${Texts.of("Step")}">

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
@@ -23,10 +24,11 @@ import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.site.Site;
 import quorumbook.repl.site.SiteRenderer;
 import quorumbook.repl.site.data.LessonData;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The site of the built-in course, compared with the answers. */
 class SiteTest {
-    private static final LessonId LOCK = LessonId.of("zookeeper/lock");
+    private static final LessonId COUNTER = LessonId.of("zookeeper/compare-and-set");
 
     /** Shorter lines say nothing about a solution. */
     private static final int TELLING_LENGTH = 20;
@@ -63,25 +65,22 @@ class SiteTest {
     }
 
     @Test
-    void theWrongLockShowsItsCreateAndNoOtherRequestOfASolution() throws IOException {
-        Path history = Answers.BOOK.lesson(LOCK).source().resolveSibling("lock.failure.jsonl");
-        String published =
-                textOf("index.html") + compact(Files.readString(history).replace("\\\"", "\""));
-        List<String> requests = Answers.right(Answers.BOOK.lab(LOCK).orElseThrow()).stream()
-                .flatMap(answer -> code(answer.text()).stream())
-                .filter(line -> line.length() > TELLING_LENGTH && line.matches(".*(zk\\.|sort|Latch).*"))
+    void theWrongCountersHistoryHasNoLineThatThePageLacks() throws IOException {
+        Path history = Answers.BOOK.lesson(COUNTER).source().resolveSibling("compare-and-set.failure.jsonl");
+        List<String> lines = Files.readAllLines(history).stream()
+                .flatMap(event -> JsonMapper.shared().readTree(event).findParents("line").stream())
+                .map(place -> compact(place.path("text").asString()))
                 .toList();
 
-        assertThat(published).contains("again(()->zk.create(lock+\"/n-\"");
-        assertThat(requests).isNotEmpty().noneMatch(published::contains);
+        assertThat(lines).anyMatch(line -> line.startsWith("zk.setData(")).allMatch(textOf("index.html")::contains);
     }
 
     @Test
-    void theWrongLocksLinesAreThoseThatRan() {
-        String excerpt = Answers.BOOK.failureExcerpt(LOCK).orElseThrow();
+    void theWrongCountersLinesAreThoseThatRan() {
+        String excerpt = Answers.BOOK.failureExcerpt(COUNTER).orElseThrow();
         String name = excerpt.lines().findFirst().orElseThrow().replace("// recording: ", "");
 
-        assertThat(code(Answers.withIds(List.of(LOCK + "/" + name)).get(0).text()))
+        assertThat(code(Answers.withIds(List.of(COUNTER + "/" + name)).get(0).text()))
                 .containsSubsequence(code(excerpt));
     }
 
@@ -122,6 +121,34 @@ class SiteTest {
                         "runs/zookeeper/later-election.html",
                         "runs/kafka/min-in-sync.html",
                         "zh/runs/kafka/high-watermark.html");
+    }
+
+    @Test
+    void everyCaptionOfARecordedRunIsShown() {
+        for (LessonId id : Answers.BOOK.syllabus().lessons()) {
+            Answers.BOOK
+                    .demoScript(id)
+                    .ifPresent(script -> assertThat(textOf("runs/" + id + ".html"))
+                            .as("run ./quorumbook site --record %s", id)
+                            .contains(script.lines()
+                                    .filter(line -> line.startsWith("//"))
+                                    .map(line -> compact(line.substring(2)))
+                                    .toList()));
+        }
+    }
+
+    @Test
+    void noGradedPredictionHasItsResultOnThePage() {
+        for (LessonId id : Answers.BOOK.syllabus().lessons()) {
+            for (Block.Predict graded : Answers.BOOK.lesson(id).predictions()) {
+                String page = site.get("lessons/" + id + ".html");
+                int form = page.indexOf("data-question=\"" + graded.id() + "\"");
+
+                assertThat(page.substring(form, page.indexOf("</form>", form)))
+                        .contains("class=\"graded\"")
+                        .doesNotContain("data-answer");
+            }
+        }
     }
 
     /** Like a missing translation, missing output does not fail the build: editing a lesson must not need servers. */

@@ -2,6 +2,7 @@ package quorumbook.lessons;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A piece of a lesson, in reading order. */
 public sealed interface Block {
@@ -68,6 +69,43 @@ public sealed interface Block {
         @Override
         public List<String> texts() {
             return List.of(question);
+        }
+    }
+
+    /** What only the web site shows. The prompt leaves it out. */
+    sealed interface OnSite extends Block {}
+
+    /** A prediction that no exercise judges, so the page can reveal its result and the reason. */
+    record UngradedPredict(Question question) implements OnSite {
+        @Override
+        public int line() {
+            return question.line();
+        }
+
+        @Override
+        public UngradedPredict filledWith(Map<String, String> values) {
+            return new UngradedPredict(question.withTexts(text -> Placeholders.fill(text, values)));
+        }
+
+        @Override
+        public List<String> texts() {
+            return Stream.concat(
+                            Stream.of(question.text()),
+                            question.options().stream().flatMap(each -> Stream.of(each.text(), each.explanation())))
+                    .toList();
+        }
+    }
+
+    /** The place of the lesson's recorded run. */
+    record Demo(int line) implements OnSite {
+        @Override
+        public Demo filledWith(Map<String, String> values) {
+            return this;
+        }
+
+        @Override
+        public List<String> texts() {
+            return List.of();
         }
     }
 

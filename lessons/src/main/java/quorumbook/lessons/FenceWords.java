@@ -20,6 +20,11 @@ final class FenceWords {
         return fence.info().matches("quiz(\\s.*)?");
     }
 
+    /** It is written like a quiz question. */
+    static boolean isUngradedPrediction(Manuscript.Fence fence) {
+        return fence.info().matches("predict\\s.*") && QuestionParser.hasOptions(fence);
+    }
+
     static boolean isAnswerNote(Manuscript.Fence fence) {
         return fence.info().matches("compare(\\s.*)?");
     }
@@ -44,7 +49,10 @@ final class FenceWords {
 
     private static Optional<Block> block(Manuscript.Fence fence) {
         String[] words = fence.info().split("\\s+");
-        if (words.length != 2) {
+        if (fence.info().equals("demo")) {
+            return Optional.of(new Block.Demo(fence.line()));
+        }
+        if (words.length != 2 || isUngradedPrediction(fence)) {
             return Optional.empty();
         }
         return switch (words[0]) {
@@ -61,6 +69,7 @@ final class FenceWords {
         return fence.info().isEmpty()
                 || SHOWN.contains(fence.info())
                 || isQuestion(fence)
+                || isUngradedPrediction(fence)
                 || isAnswerNote(fence)
                 || isFigure(fence)
                 || block(fence).isPresent();
@@ -93,6 +102,7 @@ final class FenceWords {
         forms.add("predict <id>");
         forms.add("check <id>");
         forms.add("figure <kind>");
+        forms.add("demo");
         forms.add("quiz <id>");
         forms.add("compare <answer>");
         forms.addAll(SHOWN);

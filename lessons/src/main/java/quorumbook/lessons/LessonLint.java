@@ -1,5 +1,6 @@
 package quorumbook.lessons;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,6 +69,11 @@ final class LessonLint {
         FenceWords.block(fence).ifPresent(this::checkBlock);
         if (FenceWords.isQuestion(fence)) {
             checkQuestion(fence);
+        } else if (FenceWords.isUngradedPrediction(fence)) {
+            problems.addAll(QuestionParser.parse(file, fence).problems());
+            checkUnique(FenceWords.name(fence), "predict", fence.line());
+        } else if (fence.info().equals("demo")) {
+            checkDemo(fence);
         } else if (FenceWords.isAnswerNote(fence)) {
             checkAnswerNote(fence);
         } else if (FenceWords.isFigure(fence)) {
@@ -84,6 +90,25 @@ final class LessonLint {
             checkId(question.id(), "quiz", question.line());
             problems.addAll(QuestionLint.of(file, question));
         });
+    }
+
+    private void checkDemo(Manuscript.Fence fence) {
+        String script = String.valueOf(file.getFileName()).replaceFirst("\\.md$", ".demo.jsh");
+        if (!Files.exists(file.resolveSibling(script))) {
+            error(
+                    fence.line(),
+                    "this lesson has no recorded run to show here",
+                    "write the run's inputs into " + script);
+        }
+        if (!fence.text().isBlank()) {
+            error(
+                    fence.line(),
+                    "a demo block only marks a place",
+                    "leave it empty, and write captions as comments in " + script);
+        }
+        if (!ids.add("demo")) {
+            error(fence.line(), "there are two demo blocks in this lesson", "keep one of them");
+        }
     }
 
     private void checkAnswerNote(Manuscript.Fence fence) {

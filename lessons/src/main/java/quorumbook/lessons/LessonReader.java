@@ -37,6 +37,12 @@ public final class LessonReader {
             if (block.isPresent()) {
                 endProse(prose, blocks);
                 blocks.add(block.get());
+            } else if (piece instanceof Manuscript.Fence fence && FenceWords.isUngradedPrediction(fence)) {
+                endProse(prose, blocks);
+                QuestionParser.parse(file(id), fence)
+                        .question()
+                        .map(Block.UngradedPredict::new)
+                        .ifPresent(blocks::add);
             } else if (piece instanceof Manuscript.Fence fence && FenceWords.isQuestion(fence)) {
                 QuestionParser.parse(file(id), fence).question().ifPresent(questions::add);
             } else if (piece instanceof Manuscript.Fence fence && FenceWords.isAnswerNote(fence)) {

@@ -36,6 +36,10 @@ final class QuestionParser {
                 parser.problems.isEmpty() ? Optional.of(question) : Optional.empty(), List.copyOf(parser.problems));
     }
 
+    static boolean hasOptions(Manuscript.Fence fence) {
+        return fence.text().lines().anyMatch(OPTION.asMatchPredicate());
+    }
+
     private Question question() {
         int textFrom = 0;
         while (textFrom < lines.size() && HEADER.matcher(lines.get(textFrom)).matches()) {

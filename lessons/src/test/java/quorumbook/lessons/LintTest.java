@@ -64,6 +64,21 @@ class LintTest {
     }
 
     @Test
+    void anUngradedPredictionNeedsOneResultAndItsReasons() {
+        assertThat(whats(TITLE + "```predict a\nY?\n- [x] yes\n  > So.\n- [ ] no\n  > Not so.\n```\n"))
+                .isEmpty();
+        assertThat(whats(TITLE + "```predict a\nY?\n- [ ] yes\n  > So.\n- [ ] no\n```\n"))
+                .containsExactlyInAnyOrder("0 options are marked as right", "this option has no explanation");
+    }
+
+    @Test
+    void aDemoBlockIsEmptyAndNeedsAScript() {
+        assertThat(whats(TITLE + "```demo\nText.\n```\n"))
+                .containsExactlyInAnyOrder(
+                        "this lesson has no recorded run to show here", "a demo block only marks a place");
+    }
+
+    @Test
     void refusesAnIdThatIsNotKebabCase() {
         assertThat(whats(TITLE + "```check treeIsBuilt\nX.\n```\n")).containsExactly("'treeIsBuilt' is no check's id");
     }

@@ -1,6 +1,7 @@
 package quorumbook.labs.kit;
 
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Given;
@@ -20,13 +22,54 @@ import quorumbook.labs.history.Given;
  * @param form what a readable answer looks like, for messages: {@code "yes or no"}
  * @param example a readable answer that does not give the right one away; {@code $name} stands for a given value
  * @param parser gets the attempt's values and the answer without surrounding spaces; empty if the answer is not readable
+ * @param choices one spelling of each possible answer, if there are few enough to offer them all
+ * @param pattern otherwise a regular expression for the usual spellings, for a page that cannot call the parser; may be empty
  */
-public record AnswerType<T>(String form, String example, BiFunction<Given, String, Optional<T>> parser) {
+public record AnswerType<T>(
+        String form,
+        String example,
+        BiFunction<Given, String, Optional<T>> parser,
+        List<String> choices,
+        String pattern) {
     private static final Pattern TIME =
             Pattern.compile("([0-9]{1,7}(?:\\.[0-9]{1,3})?)\\s*(?:ms|millis|milliseconds|(s|sec|seconds?))?");
     private static final Pattern SERVER = Pattern.compile("(?:zk|server)?\\s*([1-9])");
     private static final Pattern BROKER = Pattern.compile("(?:kafka|broker)?\\s*(\\d)");
     private static final Set<String> NOBODY = Set.of("none", "nobody", "no", "no one", "nothing", "0", "-");
+
+    public AnswerType {
+        choices = List.copyOf(choices);
+    }
+
+    public AnswerType(String form, String example, BiFunction<Given, String, Optional<T>> parser) {
+        this(form, example, parser, List.of(), "");
+    }
+
+    /** The site accepts only answers that match. The expression must suit Java and JavaScript, and may have given values. */
+    public AnswerType<T> matching(String regex) {
+        return new AnswerType<>(form, example, parser, choices, regex);
+    }
+
+    private AnswerType<T> among(List<String> possible) {
+        return new AnswerType<>(form, example, parser, possible, pattern);
+    }
+
+    /** With the attempt's values, and without the servers that its cluster lacks. */
+    AnswerType<T> in(Given given, List<String> servers) {
+        List<String> possible = choices.stream()
+                .filter(choice -> !choice.matches("(zk|kafka)\\d") || servers.contains(choice))
+                .toList();
+        return new AnswerType<>(form, given.fill(example), parser, possible, given.fill(pattern));
+    }
+
+    /** Whether the answer is readable, and one of the choices if there are any. */
+    boolean accepts(Given given, String answer) {
+        Optional<T> value = parse(given, answer);
+        return value.isPresent()
+                && (choices.isEmpty()
+                        || choices.stream()
+                                .anyMatch(choice -> parse(given, choice).equals(value)));
+    }
 
     /** @param parser gets the answer in lower case */
     public static <T> AnswerType<T> of(String form, String example, Function<String, Optional<T>> parser) {
@@ -39,56 +82,74 @@ public record AnswerType<T>(String form, String example, BiFunction<Given, Strin
 
     /** @param words each accepted word in lower case, with its meaning */
     public static <T> AnswerType<T> oneOf(String form, String example, Map<String, T> words) {
-        return of(form, example, answer -> Optional.ofNullable(words.get(answer)));
+        // The map has no order and may have synonyms, so a meaning is offered under the word that the form uses for it.
+        Map<T, String> spellings = new LinkedHashMap<>();
+        for (String word : Stream.concat(
+                        words(form).stream(), words.keySet().stream().sorted())
+                .toList()) {
+            Optional.ofNullable(words.get(word.toLowerCase(Locale.ROOT)))
+                    .ifPresent(meaning -> spellings.putIfAbsent(meaning, word));
+        }
+        return of(form, example, answer -> Optional.ofNullable(words.get(answer)))
+                .among(List.copyOf(spellings.values()));
     }
 
     /** One of these lower-case words. The first is the example. */
     public static AnswerType<String> oneOf(String... words) {
         return of(
-                Message.of("one of {0}", List.of(words)),
-                words[0],
-                answer -> Optional.of(answer).filter(List.of(words)::contains));
+                        Message.of("one of {0}", List.of(words)),
+                        words[0],
+                        answer -> Optional.of(answer).filter(List.of(words)::contains))
+                .among(List.of(words));
     }
 
     /** A whole number from 0; "none" is 0. */
     public static AnswerType<Long> number() {
         return of(
-                "a number",
-                "7",
-                answer -> Optional.of(answer.matches("none|nothing") ? "0" : answer)
-                        .filter(text -> text.matches("\\+?\\d{1,9}"))
-                        .map(Long::parseLong));
+                        "a number",
+                        "7",
+                        answer -> Optional.of(answer.matches("none|nothing") ? "0" : answer)
+                                .filter(text -> text.matches("\\+?\\d{1,9}"))
+                                .map(Long::parseLong))
+                .matching("\\d{1,9}");
     }
 
     /** Milliseconds, or seconds with the unit {@code s}. */
     public static AnswerType<Long> millis() {
         return of(
-                "a time such as 2500 or 2.5 s",
-                "2500",
-                answer -> match(TIME, answer)
-                        .map(time -> new BigDecimal(time.group(1))
-                                .movePointRight(time.group(2) == null ? 0 : 3)
-                                .longValue()));
+                        "a time such as 2500 or 2.5 s",
+                        "2500",
+                        answer -> match(TIME, answer)
+                                .map(time -> new BigDecimal(time.group(1))
+                                        .movePointRight(time.group(2) == null ? 0 : 3)
+                                        .longValue()))
+                .matching(TIME.pattern());
     }
 
     /** A ZooKeeper server, or "none". */
     public static AnswerType<Optional<NodeId>> serverOrNone() {
-        return of(
-                "a server such as zk1, or none",
-                "zk1",
-                answer -> NOBODY.contains(answer)
-                        ? Optional.of(Optional.empty())
-                        : match(SERVER, answer)
-                                .flatMap(server ->
-                                        Optional.of(Optional.of(NodeId.zk(Integer.parseInt(server.group(1)))))));
+        return AnswerType.<Optional<NodeId>>of(
+                        "a server such as zk1, or none",
+                        "zk1",
+                        answer -> NOBODY.contains(answer)
+                                ? Optional.of(Optional.empty())
+                                : match(SERVER, answer)
+                                        .flatMap(server ->
+                                                Optional.of(Optional.of(NodeId.zk(Integer.parseInt(server.group(1)))))))
+                .among(Stream.concat(servers("zk"), Stream.of("none")).toList());
     }
 
     /** A broker's number. */
     public static AnswerType<Integer> broker() {
         return of(
-                "a broker such as kafka1",
-                "kafka1",
-                answer -> match(BROKER, answer).map(broker -> Integer.valueOf(broker.group(1))));
+                        "a broker such as kafka1",
+                        "kafka1",
+                        answer -> match(BROKER, answer).map(broker -> Integer.valueOf(broker.group(1))))
+                .among(servers("kafka").toList());
+    }
+
+    private static Stream<String> servers(String kind) {
+        return IntStream.rangeClosed(1, 9).mapToObj(number -> kind + number);
     }
 
     /** The words of an answer. Commas and brackets separate words too, so that the text of a Java collection is readable. */

@@ -368,7 +368,9 @@ public abstract class Exercise implements Lab {
 
     @Override
     public final boolean isReadable(Given given, String question, String answer) {
-        return type(question).flatMap(type -> type.parse(given, answer)).isPresent();
+        return possibleAnswers(given, question)
+                .filter(type -> type.accepts(given, answer))
+                .isPresent();
     }
 
     @Override
@@ -379,6 +381,14 @@ public abstract class Exercise implements Lab {
     /** The value that the question's type reads from an answer; empty if the answer is not readable. */
     public final Optional<Object> parseAnswer(Given given, String question, String answer) {
         return type(question).flatMap(type -> type.parse(given, answer));
+    }
+
+    /** The question's type for these values and this cluster; empty if the exercise does not ask it. */
+    public final Optional<AnswerType<?>> possibleAnswers(Given given, String question) {
+        List<String> servers = cluster(given).nodes().stream()
+                .map(node -> node.id().toString())
+                .toList();
+        return type(question).map(type -> type.in(given, servers));
     }
 
     private Optional<AnswerType<?>> type(String question) {

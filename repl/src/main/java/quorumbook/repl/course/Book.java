@@ -188,6 +188,11 @@ public final class Book {
         return read(lesson(id).source().resolveSibling(id.name() + ".failure.jsh"));
     }
 
+    /** The inputs of the site's recorded run, with its captions as comments. */
+    public Optional<String> demoScript(LessonId id) {
+        return read(lesson(id).source().resolveSibling(id.name() + ".demo.jsh"));
+    }
+
     private static Optional<String> read(Path file) {
         try {
             return Files.exists(file) ? Optional.of(SavedText.read(file)) : Optional.empty();

@@ -179,6 +179,16 @@ final class CourseLint {
                         remedy.replace("%s", questions + ", or pass it to asks(…)"));
             }
         }
+        for (Block block : lesson.blocks()) {
+            if (block instanceof Block.UngradedPredict shown
+                    && questions.contains(shown.question().id())) {
+                error(
+                        lesson.source(),
+                        block.line(),
+                        "the exercise grades the question '%s', so the site must not reveal it; remove its options, or give it another id",
+                        shown.question().id());
+            }
+        }
         for (String name : lesson.placeholders()) {
             if (!values.contains(name)) {
                 error(

@@ -55,6 +55,9 @@ public final class Paragraphs {
         if (block instanceof Block.Predict predict) {
             return new Block.Predict(predict.id(), ofMarkdown(predict.question(), replace), block.line());
         }
+        if (block instanceof Block.UngradedPredict ungraded) {
+            return new Block.UngradedPredict(ungraded.question().withTexts(text -> ofMarkdown(text, replace)));
+        }
         if (block instanceof Block.CheckHints hints) {
             return new Block.CheckHints(
                     hints.check(),

@@ -3,6 +3,7 @@ package quorumbook.repl.i18n;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,13 @@ public final class Translator {
 
     public boolean isEnglish() {
         return texts.isEmpty();
+    }
+
+    /** The usual word for an English word of a prediction, if this language has another. */
+    public Optional<String> answerWord(String english) {
+        return Optional.ofNullable(answers.get(english))
+                .map(words -> words.replaceFirst("\\s*\\|.*", ""))
+                .filter(word -> !word.equalsIgnoreCase(english));
     }
 
     Map<String, String> answers() {

@@ -17,14 +17,11 @@ import quorumbook.repl.site.data.ExampleOutputs;
 
 /**
  * What the template needs for one lesson in one language. Fields that end in {@code html} are already escaped.
- *
- * @param run the address of the page with the recorded run
  */
-public record LessonPage(
-        Location location, LessonId id, String title, List<Part> parts, Optional<String> run, List<Quiz> questions) {
+public record LessonPage(Location location, LessonId id, String title, List<Part> parts, List<Quiz> questions) {
 
     /** A piece of the lesson, in reading order. */
-    public sealed interface Part {}
+    public interface Part {}
 
     public record Prose(String html) implements Part {}
 
@@ -36,7 +33,8 @@ public record LessonPage(
      */
     public record Example(String html, Optional<String> output, boolean followsPrediction) implements Part {}
 
-    public record Prediction(String id, String html) implements Part {}
+    /** @param run the address of the page with the recorded run */
+    public record Demo(String run) implements Part {}
 
     /** Of consecutive checks. */
     public record Hints(List<CheckHints> checks) implements Part {}
@@ -47,7 +45,10 @@ public record LessonPage(
 
     public record Option(String html, boolean isRight, String explanationHtml) {}
 
-    /** @param lesson translated, and with its values */
+    /**
+     * @param lesson translated, and with its values
+     * @param run the address of the page with the recorded run, which stands at the end unless the lesson gives it a place
+     */
     static LessonPage of(Location location, Lesson lesson, List<ExampleOutputs.Example> outputs, Optional<String> run) {
         Markdown markdown = new Markdown(location, lesson.id().track());
         List<Check> checks =
@@ -61,7 +62,11 @@ public record LessonPage(
             } else if (block instanceof Block.Figure drawn) {
                 parts.add(new Drawing(FigureView.of(drawn.figure(), markdown::inline)));
             } else if (block instanceof Block.Predict predict) {
-                parts.add(new Prediction(predict.id(), markdown.html(predict.question())));
+                parts.add(Prediction.graded(predict, location.site(), lesson.id(), markdown));
+            } else if (block instanceof Block.UngradedPredict ungraded) {
+                parts.add(Prediction.ungraded(ungraded.question(), markdown));
+            } else if (block instanceof Block.Demo) {
+                run.map(Demo::new).ifPresent(parts::add);
             } else if (block instanceof Block.Run example) {
                 parts.add(new Example(
                         Markdown.code(
@@ -76,9 +81,10 @@ public record LessonPage(
                 }
             }
         }
+        run.map(Demo::new).filter(demo -> !parts.contains(demo)).ifPresent(parts::add);
         List<Quiz> questions =
                 lesson.questions().stream().map(each -> quiz(each, markdown)).toList();
-        return new LessonPage(location, lesson.id(), lesson.title(), parts, run, questions);
+        return new LessonPage(location, lesson.id(), lesson.title(), parts, questions);
     }
 
     private static CheckHints hints(Block.CheckHints hints, List<Check> checks, Markdown markdown) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.history.Given;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
@@ -51,6 +52,10 @@ public record Site(
 
     ExampleOutputs outputsOf(LessonId id) {
         return Optional.ofNullable(outputs.get(id)).orElseThrow();
+    }
+
+    Given given(LessonId id) {
+        return new Given(ExampleRecorder.SEED, outputsOf(id).values());
     }
 
     String fill(LessonId id, String markdown) {

@@ -34,8 +34,6 @@ public final class SiteRenderer {
     /** @param lesson the one that {@code failure} is of, or else the first */
     public record FrontPage(Location location, LessonId lesson, Optional<FailureExample.Shown> failure) {}
 
-    public record RunPage(Location location, String title, RecordedRun run) {}
-
     private SiteRenderer(Site site) {
         this.site = site;
     }
@@ -47,7 +45,7 @@ public final class SiteRenderer {
         renderer.addAssets(FailurePage.class, "failure.css", "failure.js");
         renderer.addAssets(FigureView.class, "figure.css", "figure.js");
         renderer.addAssets(RecordedRun.class, "web.css", "web.js");
-        renderer.addAssets(Site.class, "site.css", "run.css", "site.js", "search.js");
+        renderer.addAssets(Site.class, "site.css", "run.css", "run.js", "site.js", "search.js");
         List<CommonQuestions.Entry> questions = CommonQuestions.in(home);
         for (String language : site.languages()) {
             try (Translator.Scope ignored =
@@ -90,7 +88,10 @@ public final class SiteRenderer {
                 .demo()
                 .map(RecordedRun::of)
                 .filter(recorded -> !recorded.stages().isEmpty());
-        run.ifPresent(recorded -> add(ofRun, "run", new RunPage(ofRun, lesson.title(), recorded)));
+        String script = site.given(lesson.id())
+                .fill(Translator.current()
+                        .comments(site.book().demoScript(lesson.id()).orElse("")));
+        run.ifPresent(recorded -> add(ofRun, "run", RunPage.of(ofRun, lesson.title(), recorded, script)));
         LessonPage page =
                 LessonPage.of(location, lesson, outputs.examples(), run.map(any -> location.to(ofRun.path())));
         add(location, "lesson", page);

@@ -21,6 +21,9 @@ public record Step(List<Block> blocks) {
         List<Block> current = new ArrayList<>();
         boolean asked = false;
         for (Block block : lesson.blocks()) {
+            if (block instanceof Block.OnSite) {
+                continue;
+            }
             boolean prose = block.isExplanation();
             if (prose && asked) {
                 steps.add(new Step(current));

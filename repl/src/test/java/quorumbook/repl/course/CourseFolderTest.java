@@ -50,6 +50,21 @@ class CourseFolderTest {
     }
 
     @Test
+    void aLessonMayNotRevealAPredictionThatItsExerciseGrades() throws IOException {
+        replace(OPENING, "kit.TreeChecks;", "kit.*;");
+        replace(
+                OPENING,
+                ".inspectTree(",
+                ".asks(new Question<>(\"open\", \"Open?\", AnswerType.yesOrNo())).inspectTree(");
+        replace(
+                "shop/opening.md",
+                "```check shop-is-open",
+                "```predict open\nOpen?\n- [x] yes\n  > So.\n- [ ] no\n  > Not so.\n```\n\n```check shop-is-open");
+
+        assertThatThrownBy(this::open).hasMessageContaining("opening.md:14: the exercise grades the question 'open'");
+    }
+
+    @Test
     void joinsItsOwnLessonsWithBuiltInOnes() {
         Book book = open();
 

@@ -3,6 +3,7 @@ package quorumbook.repl.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.course.Book;
@@ -28,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The built-in course's site in Chromium, from {@code file://}. */
 class SiteIT {
-    private static final int DESKTOP = 1366;
+    private static final int DESKTOP = 1280;
     private static final int PHONE = 375;
     private static final String ELECTION = "zookeeper/later-election.html";
     private static final Map<String, Integer> KEY_CODES = Map.of("Enter", 13, "ArrowLeft", 37, "ArrowRight", 39);
@@ -91,23 +93,45 @@ class SiteIT {
         assertThat(links).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"index.html", "zh/index.html"})
+    void theFrontPageOpensAtTheFirstStepOfTheWrongCounterWithItsButtonsInSight(String page) throws Exception {
+        open(page, DESKTOP);
+        assertThat(each(".failure .controls button", "each.getBoundingClientRect().bottom <= innerHeight"))
+                .containsExactly("true", "true", "true");
+        assertThat(each(".failure .controls input", "each.value")).containsExactly("0");
+        assertThat(texts(".failure .source [aria-current]"))
+                .singleElement()
+                .asString()
+                .contains("zk.getData(");
+
+        press("ArrowRight");
+
+        assertThat(texts(".failure .source [aria-current]"))
+                .singleElement()
+                .asString()
+                .contains("zk.setData(");
+    }
+
     @Test
-    void theFrontPageStepsThroughTheWrongLock() throws Exception {
-        open("index.html", DESKTOP);
-        List<String> before = texts(".failure output");
+    void playTakesARecordedRunToItsEndAndChangesTheCaption() throws InterruptedException {
+        open("runs/kafka/high-watermark.html", DESKTOP);
+        List<String> captions = texts("#captions p");
+        assertThat(texts("#captions [aria-current]")).containsExactly(captions.get(0));
 
-        press("ArrowLeft");
+        browser.value("play.click()");
 
-        assertThat(texts(".failure output")).isNotEqualTo(before).allMatch(text -> text.startsWith("Step "));
-        assertThat(texts(".failure .source .sends")).singleElement().asString().contains("zk.create(");
+        assertThat(Eventually.holds(
+                        Duration.ofSeconds(120), () -> texts("#mode, #play").equals(List.of("▶ Play", "The end"))))
+                .isTrue();
+        assertThat(texts("#captions [aria-current]")).containsExactly(captions.get(captions.size() - 1));
     }
 
     @Test
     void aRecordedElectionIsSteppedThroughByKeyboard() throws Exception {
         open("runs/" + ELECTION, PHONE);
-        assertThat(texts(".servers .title span")).containsExactly("No leader · 0 of 5 running");
+        assertThat(texts(".servers .title span")).singleElement().asString().contains("zk5", "4 of 5 running");
 
-        stepUntil("document.querySelector('#zk5.leading')");
         stepUntil("document.querySelector('#zk5.off') && document.querySelectorAll('.ballot').length === 3");
         stepUntil("document.querySelector('#zk3.leading')");
     }
@@ -115,6 +139,7 @@ class SiteIT {
     @Test
     void theRecordedRunsOfKafkaShowTheIsrAndTheHighWatermark() throws Exception {
         open("runs/kafka/min-in-sync.html", DESKTOP);
+        assertThat(texts(".tag.degraded")).containsExactly("ISR 2 of 3");
         stepUntil("document.querySelector('#events .current')?.textContent.includes('the ISR shrank')");
 
         open("runs/kafka/high-watermark.html", DESKTOP);
@@ -172,9 +197,10 @@ class SiteIT {
     @Test
     void aPredictionIsKeptAndAnOptionExplainsItself() throws InterruptedException {
         open("lessons/kafka/min-in-sync.html", DESKTOP);
-        browser.value("document.querySelector('.prediction input').focus()");
-        browser.ask("Input.insertText", Map.of("text", "rejected"));
-        press("Enter");
+        assertThat(each("[data-question=slow-follower] input", "each.value"))
+                .containsExactly("immediate", "delayed", "rejected");
+        browser.value("document.querySelector('input[value=rejected]').click()");
+        browser.value("document.querySelector('[data-question=slow-follower] button').click()");
         open("index.html", DESKTOP);
         open("lessons/kafka/min-in-sync.html", DESKTOP);
         assertThat(visible(".locked code")).containsExactly("/predict slow-follower rejected");
@@ -184,6 +210,50 @@ class SiteIT {
         press("Enter");
 
         assertThat(visible(".quiz details p")).singleElement().asString().startsWith("✗");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kafka/n-minus-one, writes-min-1, yes no, no no no no",
+        "kafka/n-minus-one, lost, many, 12",
+        "zookeeper/sessions, gone-after, soon, 2.5 s",
+        "zookeeper/node-kinds, left-after-close, all, ephemeral persistent-sequential",
+        "kafka/topics-and-order, moving-keys, nobody, none"
+    })
+    void aTypedPredictionIsLockedInOnlyIfItIsPossible(
+            String lesson, String question, String impossible, String possible) throws InterruptedException {
+        open("lessons/" + lesson + ".html", DESKTOP);
+        String form = "[data-question=" + question + "]";
+        for (String answer : List.of(impossible, possible)) {
+            assertThat(visible(form + " .locked")).isEmpty();
+            browser.value("document.querySelector('%s input').select()".formatted(form));
+            browser.ask("Input.insertText", Map.of("text", answer));
+            press("Enter");
+        }
+
+        assertThat(visible(form + " .locked code")).containsExactly("/predict " + question + " " + possible);
+    }
+
+    @Test
+    void anUngradedPredictionRevealsItsResultOnceItIsLockedIn() throws Exception {
+        Path course = folder.resolve("course");
+        Files.createDirectories(course.resolve("shop"));
+        Files.writeString(course.resolve("syllabus.yaml"), "tracks: [{name: shop, title: Shop, lessons: [a]}]");
+        Files.writeString(course.resolve("shop/a.md"), "---\ntitle: A\n---\nText.\n\n" + SiteOfACourseTest.UNGRADED);
+        Places places = new Places(Places.ofThisUser().home(), folder.resolve("data"), folder.resolve("state"));
+        Site site = Site.of(Book.of(places, Optional.of(course)), places, Optional.empty());
+        new SiteFolder(Path.of(root).resolve("shop")).write(SiteRenderer.render(site, places.home()));
+        open("shop/lessons/shop/a.html", DESKTOP);
+        assertThat(visible(".locked p")).isEmpty();
+
+        browser.value(
+                "document.querySelector('.prediction input').click(); document.querySelector('.prediction button').click()");
+
+        assertThat(visible(".locked p"))
+                .satisfiesExactly(
+                        verdict -> assertThat(verdict).startsWith("✗").endsWith("ZooKeeper creates no parents."),
+                        result ->
+                                assertThat(result).startsWith("The result: no").endsWith("It has no parent."));
     }
 
     @Test
@@ -203,7 +273,7 @@ class SiteIT {
         browser.prefer("light");
         browser.open(
                 URI.create(root + page),
-                Map.of("width", width, "height", 812, "deviceScaleFactor", 1, "mobile", false));
+                Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
     }
 
     private static void stepUntil(String condition) throws InterruptedException {

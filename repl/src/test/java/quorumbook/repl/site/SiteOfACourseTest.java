@@ -12,13 +12,28 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.lessons.LessonReader;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.workbook.Step;
 
 /** A teacher's course of one lesson of its own and a built-in one. */
 class SiteOfACourseTest {
     private static final String PAGE = "lessons/shop/welcome.html";
+
+    static final String UNGRADED = """
+            ```predict orphan
+            Does creating `/x/y` work?
+
+            - [ ] yes
+              > ZooKeeper creates no parents.
+            - [x] no
+              > It has no parent.
+            ```
+            """;
 
     @TempDir
     Path folder;
@@ -104,6 +119,28 @@ class SiteOfACourseTest {
         assertThat(site.get(PAGE)).contains("lessons/zookeeper/acl.html\">rights</a> and locks.");
         assertThat(site.get("questions.html")).contains("acl.html").doesNotContain("lock.html");
         assertThat(site.get("index.html")).contains("./quorumbook --course course", "/goto welcome");
+    }
+
+    @Test
+    void aRecordedRunStandsAtItsBlockOrElseAtTheEnd() throws IOException {
+        Path run = Places.ofThisUser().home().resolve("lessons/zookeeper/first-start.demo.jsonl");
+        Files.copy(run, folder.resolve("course/shop/welcome.demo.jsonl"));
+        Files.writeString(folder.resolve("course/shop/welcome.demo.jsh"), "/start zk4\n");
+
+        assertThat(site("Text.", "zk create /b").get(PAGE)).containsSubsequence("third output", "<iframe");
+        assertThat(site("Before.\n\n```demo\n```\n\nAfter.", "zk create /b").get(PAGE))
+                .containsSubsequence("Before.", "<iframe", "After.")
+                .containsOnlyOnce("<iframe");
+    }
+
+    @Test
+    void thePromptAndTheSearchLeaveOutAnUngradedPrediction() throws IOException {
+        Map<String, String> site = site("Text.\n\n" + UNGRADED + "\nMore text.", "zk create /b");
+        Lesson lesson = new LessonReader(folder.resolve("course")).read(LessonId.of("shop/welcome"));
+
+        assertThat(site.get(PAGE)).contains("It has no parent");
+        assertThat(site.get("search-index.js")).doesNotContain("It has no parent");
+        assertThat(Step.of(lesson)).singleElement().asString().doesNotContain("It has no parent");
     }
 
     @Test

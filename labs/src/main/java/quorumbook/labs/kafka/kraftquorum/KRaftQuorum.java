@@ -28,11 +28,13 @@ public final class KRaftQuorum extends Exercise {
             "voters",
             "Which nodes vote when a new active controller is elected? List their node ids.",
             AnswerType.of(
-                    "node ids, separated by spaces",
-                    "7 8 9",
-                    answer -> Optional.of(AnswerType.words(answer))
-                            .filter(ids -> !ids.isEmpty() && ids.stream().allMatch(id -> id.matches("\\d{1,9}")))
-                            .map(ids -> ids.stream().distinct().sorted().toList())));
+                            "node ids, separated by spaces",
+                            "7 8 9",
+                            answer -> Optional.of(AnswerType.words(answer))
+                                    .filter(ids ->
+                                            !ids.isEmpty() && ids.stream().allMatch(id -> id.matches("\\d{1,9}")))
+                                    .map(ids -> ids.stream().distinct().sorted().toList()))
+                    .matching("\\d{1,9}([ ,]+\\d{1,9})*"));
     private static final Question<Boolean> CREATE_WITH_TWO =
             yesOrNo("create-with-two", "The active controller is killed. Can a topic be created a few seconds later?");
     private static final Question<Boolean> CREATE_WITH_ONE = yesOrNo(

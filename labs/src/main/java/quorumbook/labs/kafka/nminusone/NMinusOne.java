@@ -26,20 +26,22 @@ public final class NMinusOne extends Exercise {
     static final int BROKERS = 3;
 
     private static final AnswerType<List<Boolean>> CELLS = AnswerType.of(
-            "yes or no for 0, 1, 2 and 3 dead brokers",
-            "no yes no yes",
-            answer -> Optional.of(AnswerType.words(answer))
-                    .filter(words -> words.size() == BROKERS + 1
-                            && words.stream().allMatch(word -> word.matches("yes|y|true|no|n|false")))
-                    .map(words -> words.stream()
-                            .map(word -> word.matches("yes|y|true"))
-                            .toList()));
+                    "yes or no for 0, 1, 2 and 3 dead brokers",
+                    "no yes no yes",
+                    answer -> Optional.of(AnswerType.words(answer))
+                            .filter(words -> words.size() == BROKERS + 1
+                                    && words.stream().allMatch(word -> word.matches("yes|y|true|no|n|false")))
+                            .map(words -> words.stream()
+                                    .map(word -> word.matches("yes|y|true"))
+                                    .toList()))
+            .matching("(yes|no)([ ,]+(yes|no)){3}");
     private static final AnswerType<List<String>> NUMBERS = AnswerType.of(
-            "the numbers of brokers",
-            "1 2 3",
-            answer -> Optional.of(AnswerType.words(answer.replaceAll("(kafka|broker)-?", " ")))
-                    .filter(words -> words.stream().allMatch(word -> word.matches("[1-3]")))
-                    .map(words -> List.copyOf(new TreeSet<>(words))));
+                    "the numbers of brokers",
+                    "1 2 3",
+                    answer -> Optional.of(AnswerType.words(answer.replaceAll("(kafka|broker)-?", " ")))
+                            .filter(words -> words.stream().allMatch(word -> word.matches("[1-3]")))
+                            .map(words -> List.copyOf(new TreeSet<>(words))))
+            .matching("[1-3]([ ,]+[1-3])*");
 
     static final List<Row> TABLE = List.of(
             row(

@@ -38,16 +38,17 @@ public final class TopicsAndOrder extends Exercise {
     private static final Pattern PAIR = Pattern.compile("(\\S{1,40}?)\\s*[=:]\\s*(\\d{1,4})");
 
     private static final AnswerType<Set<String>> SOME_KEYS = new AnswerType<>(
-            "some of the keys, or none",
-            "$ana",
-            (given, answer) -> Optional.<Set<String>>of(
-                            new TreeSet<>(answer.equals("none") ? List.of() : AnswerType.words(answer)))
-                    .filter(keys(given)::containsAll));
+                    "some of the keys, or none",
+                    "$ana",
+                    (given, answer) -> Optional.<Set<String>>of(
+                                    new TreeSet<>(answer.equals("none") ? List.of() : AnswerType.words(answer)))
+                            .filter(keys(given)::containsAll))
+            .matching("none|(($ana|$ben|$cleo)([ ,]+|$))+");
     static final Question<Map<String, Integer>> PARTITIONS_BEFORE = new Question<>(
             "partitions-before",
             "Which partition does each key choose?",
-            new AnswerType<>(
-                    "KEY=PARTITION for each of the three keys", "$ana=0 $ben=0 $cleo=0", TopicsAndOrder::pairs));
+            new AnswerType<>("KEY=PARTITION for each of the three keys", "$ana=0 $ben=0 $cleo=0", TopicsAndOrder::pairs)
+                    .matching("$ana=\\d{1,4}[ ,]+$ben=\\d{1,4}[ ,]+$cleo=\\d{1,4}"));
     static final Question<Set<String>> MOVING_KEYS = new Question<>(
             "moving-keys", "Which keys choose another partition once there are more of them?", SOME_KEYS);
     static final Question<String> ORDER_WITHIN = new Question<>(

@@ -38,7 +38,8 @@ public final class NodeKinds extends Exercise {
     /** The zxid that ended a session; the subject is its id in hexadecimal. */
     static final Note<Long> SESSION_END = Note.number("end of session ");
 
-    private static final AnswerType<Long> SUFFIX = AnswerType.of("a number such as 7 or 5+2", "42", NodeKinds::suffix);
+    private static final AnswerType<Long> SUFFIX = AnswerType.of("a number such as 7 or 5+2", "42", NodeKinds::suffix)
+            .matching("\\d{1,10}(\\s*\\+\\s*\\d{1,10})*");
     static final Question<Long> AFTER_DELETE = new Question<>(
             "after-delete", "The last sequential znode was deleted. Which number does the next one get?", SUFFIX);
     static final Question<Long> AFTER_PLAIN = new Question<>(
@@ -49,9 +50,10 @@ public final class NodeKinds extends Exercise {
             "left-after-close",
             "Which kinds of the four are left once their session is closed?",
             AnswerType.of(
-                    "some of persistent, persistent-sequential, ephemeral, ephemeral-sequential",
-                    "persistent ephemeral-sequential",
-                    NodeKinds::kinds));
+                            "some of persistent, persistent-sequential, ephemeral, ephemeral-sequential",
+                            "persistent ephemeral-sequential",
+                            NodeKinds::kinds)
+                    .matching("none|((persistent|ephemeral)(-sequential)?([ ,]+|$))+"));
 
     public NodeKinds() {
         super(named("zookeeper/node-kinds")

@@ -7,6 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
@@ -87,6 +89,12 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     }
 
     private static Page withExample(Page.Writing page, AttemptSession session, String question) {
+        if (session.lab() instanceof Exercise exercise) {
+            exercise.possibleAnswers(session.given(), question)
+                    .map(AnswerType::choices)
+                    .filter(choices -> !choices.isEmpty())
+                    .ifPresent(choices -> page.line(Span.plain(Message.of("The possible answers are {0}.", choices))));
+        }
         session.lab()
                 .exampleAnswer(session.given(), question)
                 .ifPresent(example -> page.line(

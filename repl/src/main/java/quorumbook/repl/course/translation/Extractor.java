@@ -124,6 +124,8 @@ public final class Extractor {
         book.failureExcerpt(id)
                 .map(excerpt -> excerpt.substring(excerpt.indexOf('\n') + 1))
                 .ifPresent(code -> Paragraphs.ofComments(code, collector(name, "a comment on the site's front page")));
+        book.demoScript(id)
+                .ifPresent(script -> Paragraphs.ofComments(script, collector(name, "a caption of the recorded run")));
         book.lab(id)
                 .map(lab -> lab.getClass().getPackageName().replace('.', '/'))
                 .ifPresent(folder -> java.forEach((file, texts) -> {

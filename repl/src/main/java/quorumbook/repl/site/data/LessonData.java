@@ -38,9 +38,9 @@ public record LessonData(Lesson lesson) {
         return lesson.runs().stream().skip(outputs().validFor(lesson).size()).toList();
     }
 
-    /** The inputs of the recorded run, which are typed after the examples. */
+    /** The inputs of the recorded run, which are typed after the examples. Its comments are captions. */
     Optional<String> demoScript() {
-        return parse(DEMO_SCRIPT, Function.identity());
+        return parse(DEMO_SCRIPT, script -> script.replaceAll("(?m)^//.*\\R?", ""));
     }
 
     public Optional<History> demo() {

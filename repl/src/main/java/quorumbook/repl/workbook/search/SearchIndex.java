@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -16,6 +17,7 @@ import org.commonmark.parser.Parser;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
+import quorumbook.lessons.figure.Figure;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.course.Glossary;
@@ -34,7 +36,7 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
     public record Document(String id, String title, String names, List<Passage> passages) {}
 
     /**
-     * A paragraph, heading, list, table or example as plain text.
+     * A paragraph, heading, list, table, caption or example as plain text.
      *
      * @param part where the prompt shows it, counted from 1
      * @param section the number of second-level headings up to it
@@ -113,6 +115,11 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
         }
         if (block instanceof Block.Figure drawn) {
             return String.join("\n\n", drawn.figure().sentences());
+        }
+        if (block instanceof Block.Figure drawn) {
+            return drawn.figure().frames().stream()
+                    .map(Figure.Frame::caption)
+                    .collect(Collectors.joining("\n\n", drawn.figure().title() + "\n\n", ""));
         }
         return block instanceof Block.Prose prose ? prose.markdown() : "";
     }

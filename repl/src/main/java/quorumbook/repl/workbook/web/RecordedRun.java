@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook.web;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,13 +12,20 @@ import quorumbook.labs.observe.Role;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** The drawings of a stored history, oldest first, for a page without a workbook behind it. A history has no znodes to draw. */
-public record RecordedRun(List<StageView> stages) {
+public record RecordedRun(List<StageView> stages, List<Input> inputs) {
+    /** @param frame the id of the first frame that shows it or its effects */
+    public record Input(String text, long frame) {}
+
     public static RecordedRun of(History history) {
         Recording recording = new Recording();
+        List<Input> inputs = new ArrayList<>();
         Optional<String> epoch = Optional.empty();
         for (Event event : history.events()) {
             if (event instanceof Event.Noted typed && typed.name().equals(Timeline.TYPED)) {
                 noteNewValues(recording);
+                inputs.add(new Input(
+                        typed.value(),
+                        recording.frames().stream().mapToLong(Frame::id).max().orElse(0) + 1));
                 if (!typed.value().equals("/await")) {
                     recording.note(typed.at(), Caption.Kind.CHECK, typed.value());
                 }
@@ -34,18 +42,21 @@ public record RecordedRun(List<StageView> stages) {
         noteNewValues(recording);
         List<Frame> frames = steps(recording);
         boolean hasPartitions = recording.current().partitions().isPresent();
-        return new RecordedRun(frames.stream()
-                .dropWhile(frame -> hasPartitions && frame.state().partitions().isEmpty())
-                .map(frame -> StageView.of(frame, frames, StageView.Mode.FROZEN, Set.of(), Set.of()))
-                .map(stage -> new StageView(
-                        stage.frame(),
-                        stage.time(),
-                        stage.rows(),
-                        Optional.empty(),
-                        stage.topics(),
-                        stage.copies(),
-                        stage.events()))
-                .toList());
+        return new RecordedRun(
+                frames.stream()
+                        .dropWhile(frame ->
+                                hasPartitions && frame.state().partitions().isEmpty())
+                        .map(frame -> StageView.of(frame, frames, StageView.Mode.FROZEN, Set.of(), Set.of()))
+                        .map(stage -> new StageView(
+                                stage.frame(),
+                                stage.time(),
+                                stage.rows(),
+                                Optional.empty(),
+                                stage.topics(),
+                                stage.copies(),
+                                stage.events()))
+                        .toList(),
+                inputs);
     }
 
     /** The first frame, and those in which something happened. */

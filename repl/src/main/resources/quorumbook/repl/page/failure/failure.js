@@ -43,11 +43,12 @@ function show(view, wanted) {
   [steps[at], view.querySelector('.source .last'), view.querySelector('.data .changed, .data .removed')].forEach(reveal);
 }
 
+/** The page around the view may choose another first step. */
 function start(view) {
   const senders = new Set(all(view, '.step').flatMap(step => step.dataset.lines.split(' ')));
   all(view, '.source li').forEach(line => line.classList.toggle('sends', senders.has(line.dataset.line)));
   view.querySelector('.controls').hidden = false;
-  show(view, Number(view.dataset.first));
+  show(view, Number(view.parentElement.dataset.first ?? view.dataset.first));
 }
 
 /** The next step of that line, or its first one again. */

@@ -223,7 +223,7 @@ function connect() {
 }
 
 if (recorded) {
-  frozenAt = frames()[0];
+  frozenAt = Number(byId('stage').dataset.shown);
   updateControls();
 } else {
   document.addEventListener('visibilitychange', connect);
