@@ -192,7 +192,7 @@ public final class Attempt implements AutoCloseable {
             Unexpected.log("The trial of " + lab.id() + " failed.", e);
             String why = e instanceof ClusterException
                     ? String.valueOf(e.getMessage())
-                    : Texts.of("the lab's trial threw {0}; the stack trace is in {1}", e, Unexpected.logFile());
+                    : Texts.of("the lab's trial threw {0}; the stack trace is in {1}", e, Unexpected.logNameFor(e));
             Verdict verdict = Verdict.unknown(why, "see /cluster, then /check again");
             List<Report.Judged> judged = lab.checks().stream()
                     .map(check -> new Report.Judged(check, verdict))

@@ -41,7 +41,8 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         try {
             return check.judge().apply(history);
         } catch (RuntimeException e) {
-            return Verdict.unknown(Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.logged(e));
+            return Verdict.unknown(
+                    Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
         }
     }
 

@@ -36,7 +36,7 @@ class UnexpectedExceptionsTest {
         Run run = run("error", Failing.class);
 
         assertThat(Files.readString(log)).startsWith("an earlier start\n").doesNotContain("a detail");
-        for (String place : List.of("command", "thread", "timer", "request", "poll")) {
+        for (String place : List.of("command", "thread", "timer", "request", "poll", "check")) {
             assertThat(Files.readString(log))
                     .containsPattern("IllegalStateException: bug in a " + place + "\\R\\s+at quorumbook\\.");
         }
@@ -44,6 +44,8 @@ class UnexpectedExceptionsTest {
         assertThat(run.output())
                 .contains("bug in a command. Please report it, and attach the log " + log)
                 .contains("bug in a thread. Please report it, and attach the log " + log)
+                .containsOnlyOnce("The stack trace of an internal error is in " + log)
+                .contains("stored: Please report it, and attach the log workbook.log.")
                 .contains("500 That went wrong on our side.", "404 ")
                 .doesNotContain("\tat ", "bug in a request");
     }
@@ -99,6 +101,10 @@ class UnexpectedExceptionsTest {
             timer.submit(() -> {}).get();
             for (int poll = 0; poll < 3; poll++) {
                 Unexpected.logFailedPoll("A poll failed.", new IllegalStateException("bug in a poll"));
+            }
+            for (int check = 0; check < 2; check++) {
+                System.out.println(
+                        "stored: " + Unexpected.loggedForResult(new IllegalStateException("bug in a check")));
             }
             try (WebServer server = WebServer.start(config -> config.routes.get("/bug", request -> fail("request")))) {
                 for (String path : List.of("/bug", "/missing")) {

@@ -23,7 +23,7 @@ public interface Invariant {
             return look(history);
         } catch (RuntimeException e) {
             return new Judgement.CannotTell(
-                    Texts.of("the judge stumbled, which is a bug of ours: {0}. {1}", e, Unexpected.logged(e)));
+                    Texts.of("the judge stumbled, which is a bug of ours: {0}. {1}", e, Unexpected.loggedForResult(e)));
         }
     }
 }

@@ -3,6 +3,7 @@ package quorumbook.labs.io;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.text.Texts;
 
@@ -13,7 +14,17 @@ public final class Unexpected {
 
     private static final Set<List<StackTraceElement>> SEEN_IN_POLLS = ConcurrentHashMap.newKeySet();
 
+    private static final Set<List<StackTraceElement>> SEEN_IN_RESULTS = ConcurrentHashMap.newKeySet();
+    private static final String LOG_NAME = "workbook.log";
+
+    private static volatile Consumer<String> console = message -> {};
+
     private Unexpected() {}
+
+    /** Sets where {@link #logNameFor} shows the path of the log. */
+    public static void showPathsTo(Consumer<String> show) {
+        console = show;
+    }
 
     /** Logs the failure, and returns the message for the user. */
     public static String report(Throwable failure) {
@@ -26,8 +37,25 @@ public final class Unexpected {
         return Texts.of("Please report it, and attach the log {0}.", logFile());
     }
 
-    public static String logFile() {
-        return System.getProperty(LOG_PROPERTY, "workbook.log");
+    /** Like {@link #logged}, for a verdict or a result. See {@link #logNameFor}. */
+    public static String loggedForResult(Throwable failure) {
+        log("An unexpected exception was caught.", failure);
+        return Texts.of("Please report it, and attach the log {0}.", logNameFor(failure));
+    }
+
+    /**
+     * The log's file name, for a verdict or a result. Those are stored and given to other people, who must not see this machine's
+     * paths. The path goes to the console, once for each stack trace.
+     */
+    public static String logNameFor(Throwable failure) {
+        if (SEEN_IN_RESULTS.add(List.of(failure.getStackTrace()))) {
+            console.accept(Texts.of("The stack trace of an internal error is in {0}.", logFile()));
+        }
+        return LOG_NAME;
+    }
+
+    private static String logFile() {
+        return System.getProperty(LOG_PROPERTY, LOG_NAME);
     }
 
     /** Logs at a level that {@code QUORUMBOOK_LOG} cannot turn off. */

@@ -152,8 +152,9 @@ public sealed class Trial permits Case {
                 .findFirst()
                 .map(frame -> Message.of(
                         "the lab's trial threw {0} at {1}:{2}; the stack trace is in {3}",
-                        e, String.valueOf(frame.getFileName()), frame.getLineNumber(), Unexpected.logFile()))
-                .orElse(Message.of("the lab's trial threw {0}; the stack trace is in {1}", e, Unexpected.logFile()));
+                        e, String.valueOf(frame.getFileName()), frame.getLineNumber(), Unexpected.logNameFor(e)))
+                .orElse(Message.of(
+                        "the lab's trial threw {0}; the stack trace is in {1}", e, Unexpected.logNameFor(e)));
     }
 
     /** Ends all workers so far, at the same time, since each takes a moment to close its sessions. */

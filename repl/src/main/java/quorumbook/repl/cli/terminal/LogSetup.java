@@ -71,8 +71,9 @@ public final class LogSetup {
         }
     }
 
-    /** From now on, an exception that ends a background thread is logged, and its message is shown. */
+    /** From now on, an exception that ends a background thread is logged, and its message is shown. So is the log's path after a bug in a check. */
     public static void reportUncaughtTo(Consumer<String> show) {
+        Unexpected.showPathsTo(show);
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> show.accept(Unexpected.report(failure)));
     }
 }

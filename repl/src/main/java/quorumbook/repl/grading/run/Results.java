@@ -91,7 +91,7 @@ public final class Results {
     /** In place of a try whose evidence could not be serialized, such as for lack of memory. */
     public Tried unwritable(Paper paper, Tried tried, Throwable failure) {
         String why = "It was judged, and what was seen could not be written down (" + failure + "). "
-                + Unexpected.logged(failure);
+                + Unexpected.loggedForResult(failure);
         return of(paper, new RunResult.Crashed(why), tried.result().again());
     }
 

@@ -17,6 +17,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.JvmShutdown;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 
 /**
  * Grades one submission at a time. If any check is unknown, it runs the submission once more on new servers. It replaces a
@@ -111,7 +112,7 @@ public final class RetryingGrader implements AutoCloseable {
             Unexpected.log("A submission for " + paper.exercise() + " was not judged.", failure);
             return String.valueOf(failure.getMessage());
         }
-        return Unexpected.report(failure);
+        return Texts.of("That went wrong on our side: {0}. {1}", failure, Unexpected.loggedForResult(failure));
     }
 
     private RunResult run(Paper paper, Runner.Servers servers) throws InterruptedException {
