@@ -177,11 +177,11 @@ final class PromptLauncher {
     }
 
     /** What the first lines would otherwise wait for, the soonest first: the learner's Java, a runtime, archives. */
-    private static void makeReady(Program program, Workbook workbook, Screen screen) {
+    private static void makeReady(Program program, Workbook workbook, InteractiveScreen screen) {
         try {
             workbook.host().interpreters().warmUp();
             Backends.Chosen chosen = program.chosen();
-            screen.happened(Page.of(Span.faint(Message.of(
+            screen.afterFirstInput(Page.of(Span.faint(Message.of(
                     "Servers run as {0}.", Message.of(chosen.backend().name())))));
             sweep(program, screen);
             if (Boolean.getBoolean(Training.TRAINEE)) {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
@@ -34,6 +36,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final Outlet outlet;
     private final Attention attention;
     private final Pages pages;
+    private final CompletableFuture<Boolean> firstInput = new CompletableFuture<>();
     private boolean closed;
 
     private InteractiveScreen(Terminal terminal, Map<String, String> environment) {
@@ -109,6 +112,11 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         }
     }
 
+    /** For a notice that can wait. The first page may fill the window, and another line would push its title out. */
+    public void afterFirstInput(Page page) {
+        Future<?> unused = firstInput.thenRun(() -> happened(page));
+    }
+
     /** A key ends it, and so does Ctrl-C; what was seen last stays in the flow. */
     @Override
     public void follow(Callable<Page> shown) throws Exception {
@@ -174,7 +182,11 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         outlet.freshLine();
         line.typeAhead(keys.takeTyped());
         try {
-            return ticking.during(line, () -> line.read(prompt));
+            return ticking.during(line, () -> {
+                String input = line.read(prompt);
+                firstInput.complete(true);
+                return input;
+            });
         } finally {
             // The next line may be read by another editor, such as the one for a tool's input.
             if (line instanceof ScreenLine editor) {

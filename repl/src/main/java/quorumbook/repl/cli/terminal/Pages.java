@@ -31,12 +31,10 @@ final class Pages {
         return columns > 0 ? columns : Look.UNKNOWN_COLUMNS;
     }
 
-    /** The rows that scroll. */
+    /** The rows that scroll. The status line is counted from the first page on, though it appears only with the prompt. */
     private int windowRows() {
         int rows = terminal.getRows();
-        return rows <= 0
-                ? Integer.MAX_VALUE
-                : Math.max(4, rows - (ticking.bottom().isShown() ? 1 : 0));
+        return rows <= 0 ? Integer.MAX_VALUE : Math.max(4, rows - (ticking.keepsStateInSight() ? 1 : 0));
     }
 
     /** All at once where nobody would turn them, or where somebody is typing ahead already. */
