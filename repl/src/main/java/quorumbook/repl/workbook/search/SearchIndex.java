@@ -2,7 +2,6 @@ package quorumbook.repl.workbook.search;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -17,7 +16,6 @@ import org.commonmark.parser.Parser;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.lessons.figure.Figure;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.course.Glossary;
@@ -115,11 +113,6 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
         }
         if (block instanceof Block.Figure drawn) {
             return String.join("\n\n", drawn.figure().sentences());
-        }
-        if (block instanceof Block.Figure drawn) {
-            return drawn.figure().frames().stream()
-                    .map(Figure.Frame::caption)
-                    .collect(Collectors.joining("\n\n", drawn.figure().title() + "\n\n", ""));
         }
         return block instanceof Block.Prose prose ? prose.markdown() : "";
     }
