@@ -222,8 +222,7 @@ public final class LessonNavigator {
     }
 
     private Page showStep() {
-        current.note("step", Integer.toString(current.reading().step()));
-        current.note("position", current.reading().position());
+        current.notePosition();
         return current.reading().page();
     }
 

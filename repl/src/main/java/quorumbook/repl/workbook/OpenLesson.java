@@ -126,7 +126,7 @@ public final class OpenLesson {
                 .filter(last -> last.seed() != seed)
                 .isPresent()) {
             note("opened", Long.toString(seed));
-            note("step", Integer.toString(reading.step()));
+            notePosition();
         }
         data.unfinished().save(id(), InputReader.write(inputs));
     }
@@ -191,6 +191,12 @@ public final class OpenLesson {
     /** Adds an entry about this lesson to the journal. */
     public void note(String kind, String details) {
         data.progress().write(kind, id(), details);
+    }
+
+    /** Earlier releases read only the step. */
+    void notePosition() {
+        note("step", Integer.toString(reading.step()));
+        note("position", reading.position());
     }
 
     private final class Recorder implements SessionListener {
