@@ -2,10 +2,10 @@ package quorumbook.repl.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.slf4j.LoggerFactory;
 
 /** Lets one process at a time read and then replace the files of a folder. It locks the empty file {@code .lock} there. */
 public final class FolderLock {
@@ -24,13 +24,22 @@ public final class FolderLock {
         // An interrupt closes the channel, and what was typed before Ctrl-C must still be saved.
         boolean interrupted = Thread.interrupted();
         try (FileChannel channel =
-                        FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = channel.lock()) {
+                FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lockIfSupported(channel);
             action.run();
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Closing the channel releases the lock. Some file systems, such as NFS without lockd, have no locks. */
+    private static void lockIfSupported(FileChannel channel) {
+        try {
+            channel.lock();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(FolderLock.class).debug("The folder is changed without a lock.", e);
         }
     }
 }

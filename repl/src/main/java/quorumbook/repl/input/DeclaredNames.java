@@ -25,6 +25,10 @@ public final class DeclaredNames {
         return parts(input).stream().flatMap(part -> part.names().stream()).collect(Collectors.toSet());
     }
 
+    public static boolean hasVariable(String input) {
+        return of(input).stream().anyMatch(name -> name.startsWith(VARIABLE));
+    }
+
     /**
      * The inputs without the declarations that a later one has replaced.
      *

@@ -4,6 +4,7 @@ import java.util.Optional;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.file.Presence;
 import quorumbook.repl.page.Screen;
 
 /** Everything that is kept about a learner from lesson to lesson, and the link that shares some of it with a class. */
@@ -12,12 +13,13 @@ record LearnerData(
         Solutions solutions,
         LessonDefinitions definitions,
         UnfinishedAttempts unfinished,
-        ClassroomLink classroom) {
+        ClassroomLink classroom,
+        Presence presence) {
     /** @param journal the other files are stored beside it; if empty, everything stays in memory */
     static LearnerData open(Book book, Optional<Journal> journal, SessionHost host) {
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
-        return new LearnerData(
+        LearnerData data = new LearnerData(
                 progress,
                 Solutions.in(journal.map(each -> each.beside("solutions"))),
                 new LessonDefinitions(
@@ -26,6 +28,12 @@ record LearnerData(
                         host.interpreters(),
                         screen),
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
-                ClassroomSetup.link(book, journal, progress.standing(), screen));
+                ClassroomSetup.link(book, journal, progress.standing(), screen),
+                new Presence());
+        if (journal.isPresent() && data.presence.enter(journal.get().beside("."))) {
+            data.solutions.adopt();
+            data.unfinished.adopt();
+        }
+        return data;
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public final class LessonDefinitions {
 
     /** That lesson's definitions in the session. Its file may also have those of another workbook. */
     private List<String> inSession = List.of();
+
+    /** What a failed write did not store. It is merged again with the next input. */
+    private List<String> unwritten = List.of();
 
     private boolean hasWarned;
 
@@ -137,8 +141,9 @@ public final class LessonDefinitions {
         List<String> now = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
                 .toList();
-        List<String> typed =
-                now.stream().filter(each -> isWrittenIn(java, each)).toList();
+        List<String> typed = now.stream()
+                .filter(each -> isWrittenIn(java, each) || unwritten.contains(each))
+                .toList();
         if (!now.equals(before) || !typed.isEmpty()) {
             change(lesson, now, typed);
         }
@@ -151,12 +156,15 @@ public final class LessonDefinitions {
         try {
             if (files.isPresent()) {
                 files.get().locked(() -> store(lesson, before, typed));
+                unwritten = List.of();
                 return;
             }
         } catch (IOException e) {
+            unwritten = typed;
             warn(Texts.of("Your Java definitions cannot be stored ({0}). They last until you leave.", e.getMessage()));
         }
-        if (!now.equals(before)) {
+        // If another workbook has changed the file, the next write must still see that, and merge.
+        if (!now.equals(before) && stored(lesson).equals(before)) {
             byLesson.put(
                     lesson, new Known(Optional.ofNullable(byLesson.get(lesson)).flatMap(Known::text), now));
         }
@@ -199,7 +207,10 @@ public final class LessonDefinitions {
                     files.orElseThrow().keepCopy(lesson, InputReader.write(stored))))));
         }
         next.addAll(typed);
-        return DeclaredNames.withoutReplaced(next, true);
+        // Variables last, as in the session: an initializer needs the methods and types that it uses.
+        return DeclaredNames.withoutReplaced(next, true).stream()
+                .sorted(Comparator.comparing(DeclaredNames::hasVariable))
+                .toList();
     }
 
     /** The compiler adds a missing semicolon to a definition's source. */

@@ -1,7 +1,9 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.FolderLock;
@@ -25,11 +28,27 @@ import quorumbook.repl.file.StoredFile;
 final class LessonFiles {
     private final Path folder;
 
-    /** What this workbook has put into each file. */
+    /** What this workbook has put into each file, or has adopted. */
     private final Map<Path, String> own = new HashMap<>();
 
     LessonFiles(Path folder) {
         this.folder = folder;
+    }
+
+    /** Treats the present files as this workbook's own, so they are replaced without a copy. No other workbook may be open. */
+    void adopt() {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path each : files.filter(Files::isRegularFile).toList()) {
+                if (String.valueOf(each.getFileName()).matches("[^.]+(\\.previous)?\\.jsh")) {
+                    own.put(each, content(each));
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LoggerFactory.getLogger(LessonFiles.class).warn("Some earlier files will be copied when replaced.", e);
+        }
     }
 
     Path track(LessonId lesson) {
@@ -54,14 +73,14 @@ final class LessonFiles {
         FolderLock.holding(folder, action);
     }
 
-    /** Replaces the lesson's file. It keeps a copy of what another workbook, or an earlier start, wrote there. */
+    /** Replaces the lesson's file. It keeps a copy of what another workbook wrote there. */
     void replace(LessonId lesson, String text) throws IOException {
         Path file = file(lesson);
-        keepUnlessOwn(lesson, file, text);
+        boolean wasOwn = keepUnlessOwn(lesson, file, text);
         AtomicFiles.writeDurably(file, text);
         // Otherwise two workbooks that take turns would leave a copy for each input.
         String earlier = own.put(file, text);
-        if (earlier != null && text.startsWith(earlier)) {
+        if (!wasOwn && earlier != null && text.startsWith(earlier)) {
             for (Path copy : copiesOf(lesson, earlier)) {
                 Files.delete(copy);
             }
@@ -93,13 +112,17 @@ final class LessonFiles {
         return AtomicFiles.writeDurably(free, text);
     }
 
-    private void keepUnlessOwn(LessonId lesson, Path file, String replacement) throws IOException {
-        if (Files.isRegularFile(file)) {
-            String text = content(file);
-            if (!text.equals(own.get(file)) && !replacement.startsWith(text)) {
-                keepCopy(lesson, text);
-            }
+    /** Returns whether the file has this workbook's text. */
+    private boolean keepUnlessOwn(LessonId lesson, Path file, String replacement) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return false;
         }
+        String text = content(file);
+        boolean isOwn = text.equals(own.get(file));
+        if (!isOwn && !replacement.startsWith(text)) {
+            keepCopy(lesson, text);
+        }
+        return isOwn;
     }
 
     private List<Path> copiesOf(LessonId lesson, String text) throws IOException {

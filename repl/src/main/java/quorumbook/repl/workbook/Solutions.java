@@ -22,8 +22,13 @@ public final class Solutions {
         return new Solutions(folder);
     }
 
+    /** See {@link LessonFiles#adopt}. */
+    void adopt() {
+        files.ifPresent(LessonFiles::adopt);
+    }
+
     /**
-     * Takes the place of the one before. If this workbook did not write that one, a copy of it stays.
+     * Takes the place of the one before. If another workbook wrote that one, a copy of it stays.
      *
      * @throws IOException if it could not be written: it is remembered, and written with the next
      */

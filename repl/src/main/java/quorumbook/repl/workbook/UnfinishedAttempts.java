@@ -33,6 +33,11 @@ final class UnfinishedAttempts {
         this.screen = screen;
     }
 
+    /** See {@link LessonFiles#adopt}. */
+    void adopt() {
+        files.ifPresent(LessonFiles::adopt);
+    }
+
     Optional<String> of(LessonId lesson) {
         try {
             if (files.isPresent() && !unwritten.contains(lesson)) {

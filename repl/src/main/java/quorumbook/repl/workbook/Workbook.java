@@ -152,6 +152,7 @@ public final class Workbook implements AutoCloseable {
         } finally {
             host.close();
             classroom().close();
+            data.presence().close();
         }
     }
 }

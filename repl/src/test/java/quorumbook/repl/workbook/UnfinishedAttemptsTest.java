@@ -49,6 +49,18 @@ class UnfinishedAttemptsTest {
     }
 
     @Test
+    void restartsOfASingleWorkbookLeaveNoCopies() throws IOException {
+        for (String inputs : List.of("one\n", "two\n", "three\n")) {
+            UnfinishedAttempts alone = open();
+            alone.adopt();
+            alone.archive(TREE);
+            alone.save(TREE, inputs);
+        }
+
+        assertThat(texts()).containsExactlyInAnyOrder("two\n", "three\n");
+    }
+
+    @Test
     void inputsAreSavedAfterAnInterrupt() throws IOException {
         Thread.currentThread().interrupt();
         try {

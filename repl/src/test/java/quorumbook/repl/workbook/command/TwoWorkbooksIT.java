@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
@@ -81,6 +82,51 @@ class TwoWorkbooksIT {
         Path definitions = folder.resolve("definitions/zookeeper");
         assertThat(definitions.resolve("compare-and-set.1.jsh")).content().contains("both() { return 1; }");
         assertThat(definitions.resolve("compare-and-set.jsh.opened/mine.jsh")).exists();
+    }
+
+    @Test
+    void aVariableIsStoredAfterTheMethodThatItCalls() {
+        Terminal a = new Terminal();
+        Terminal b = new Terminal();
+        b.type("/goto compare-and-set\n1 + 1");
+        a.type("/goto compare-and-set\nint size() { return 1; }\nint n = size();");
+        b.type("int fromB() { return 2; }");
+        a.type("int size() { return 41; }");
+        closeAll();
+
+        assertThat(new Terminal().type("n + 1")).contains("42");
+    }
+
+    @Test
+    void aFailedWriteLosesTheDefinitionsOfNeither() throws IOException {
+        Terminal a = new Terminal();
+        Terminal b = new Terminal();
+        a.type("/goto compare-and-set\n1 + 1");
+        b.type("/goto compare-and-set\nint fromB() { return 2; }");
+        a.type("int first() { return 1; }");
+        Path lock = folder.resolve("definitions/.lock");
+        Files.delete(lock);
+        Files.createDirectory(lock);
+        assertThat(a.type("int failed() { return 1; }")).contains("cannot be stored");
+        Files.delete(lock);
+        a.type("int later() { return 1; }");
+
+        assertThat(folder.resolve("definitions/zookeeper/compare-and-set.jsh"))
+                .content()
+                .contains("fromB", "first", "failed", "later");
+    }
+
+    @Test
+    void aSolutionIsCopiedOnlyIfItsWorkbookWasOpenAtTheSameTime() throws IOException {
+        LessonId tree = LessonId.of("zookeeper/tree");
+        Path track = folder.resolve("solutions/zookeeper");
+        new Terminal().workbook.solutions().keep(tree, "one");
+        closeAll();
+        new Terminal().workbook.solutions().keep(tree, "two");
+        assertThat(track.toFile().list()).containsExactly("tree.jsh");
+
+        new Terminal().workbook.solutions().keep(tree, "three");
+        assertThat(track.resolve("tree.1.jsh")).hasContent("two");
     }
 
     @Test
