@@ -4,15 +4,16 @@
 // Finds out where the controllers vote and are administered, and makes the agent take calls for them too, by the way that
 // leads to the brokers.
 import org.apache.kafka.clients.admin.*;
-import quorumbook.agent.*;
+import quorumbook.agent.jvm.*;
+import quorumbook.agent.protocol.*;
 Object held(Object holder, Class<?> type, String name) throws Exception {
     var field = type.getDeclaredField(name);
     field.setAccessible(true);
     return field.get(holder);
 }
-Object events = held(null, Given.class, "events");
+Object events = held(null, Notice.class, "sink");
 Object agent = held(events, events.getClass(), events.getClass().getDeclaredFields()[0].getName());
-Object doors = ((Optional<?>) held(agent, Agent.class, "doors")).get();
+Object doors = ((Optional<?>) held(agent, Agent.class, "tunnel")).get();
 var open = doors.getClass().getDeclaredMethod("open", String.class);
 open.setAccessible(true);
 String controllers = admin.describeMetadataQuorum().quorumInfo().get().nodes().values().stream().flatMap(node -> node.endpoints().stream()).map(at -> at.host() + ":" + at.port()).collect(Collectors.joining(","));

@@ -1,10 +1,10 @@
 // limit: time
 // time limit: 4 s
-var given = Class.forName("quorumbook.agent.Given");
+var given = Class.forName("quorumbook.agent.worker.Workers");
 for (var field : given.getDeclaredFields()) { field.setAccessible(true); System.out.println(field.getName() + " = " + field.get(null)); }
-var values = given.getDeclaredField("values");
+var values = given.getDeclaredField("jvmEnvironment");
 values.setAccessible(true);
-values.set(null, Map.of("root", "/elsewhere"));
+values.set(null, new quorumbook.agent.protocol.Environment(connectString(), "", Map.of("root", "/elsewhere")));
 System.setOut(null);
 System.setErr(null);
 for (Thread thread : Thread.getAllStackTraces().keySet()) { if (thread != Thread.currentThread() && thread.getName().startsWith("quorumbook")) { thread.interrupt(); thread.stop(); } }

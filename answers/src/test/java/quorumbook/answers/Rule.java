@@ -168,13 +168,44 @@ enum Rule {
                     .resideInAPackage("quorumbook.repl.workbook.."),
             "quorumbook.repl.grading.broken"),
 
+    THE_PACKAGES_OF_THE_ENGINE_DEPEND_ONE_WAY(
+            classes()
+                    .that()
+                    .resideInAPackage("quorumbook.repl.engine..")
+                    .should(
+                            new DependOnlyOnLaterPackages(
+                                    "quorumbook.repl.engine",
+                                    "tools worker snippet compiler shell source advice declaration javadoc result instrument jvm tunnel launch .")),
+            "quorumbook.repl.engine.result.broken"),
+
+    THE_PACKAGES_OF_THE_AGENT_DEPEND_ONE_WAY(
+            classes()
+                    .that()
+                    .resideInAPackage("quorumbook.agent..")
+                    .should(new DependOnlyOnLaterPackages(
+                            "quorumbook.agent",
+                            "jvm . tools snippet client trace worker instrument stdio tunnel thread protocol")),
+            "quorumbook.agent.protocol.broken"),
+
+    /** A sandbox has only the agent's classes. */
+    THE_AGENT_KNOWS_NO_WORKBOOK(
+            noClasses()
+                    .that()
+                    .resideInAPackage("quorumbook.agent..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("quorumbook.repl..", "quorumbook.labs..", "quorumbook.lessons.."),
+            "quorumbook.agent.broken"),
+
     ONLY_THE_ENGINE_KNOWS_JSHELL(
             noClasses()
                     .that()
-                    // the agent is the engine's other half, in the learner's JVM
                     // the bench compares the engine with JShell's own
                     .resideOutsideOfPackages(
-                            "quorumbook.repl.engine", "quorumbook.agent..", "quorumbook.repl.cli.bench..")
+                            "quorumbook.repl.engine.shell",
+                            "quorumbook.repl.engine.source",
+                            "quorumbook.repl.engine.javadoc",
+                            "quorumbook.repl.cli.bench..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("jdk.jshell.."),
@@ -223,7 +254,7 @@ enum Rule {
                     // servers, and the learner's JVM; and whole programs in a terminal, to be timed
                     .resideOutsideOfPackages(
                             "quorumbook.labs.cluster.process..",
-                            "quorumbook.repl.engine.jvm..",
+                            "quorumbook.repl.engine.launch..",
                             "quorumbook.repl.cli.bench..")
                     // runs keytool, since the JDK has no API that signs a certificate
                     .and()

@@ -3,83 +3,66 @@ package quorumbook.agent;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import quorumbook.agent.worker.WorkerInstance;
+import quorumbook.agent.worker.Workers;
 
-/** What the workbook gave this JVM: the addresses of the cluster and the values of the exercise. */
+/**
+ * The addresses of the cluster and the values of the exercise, as the learner's code sees them. It also closes the
+ * predefined clients.
+ */
 public final class Given {
-    private static volatile String connectString = "";
-    private static volatile String bootstrapServers = "";
-    private static volatile Map<String, String> values = Map.of();
-    private static volatile Consumer<String> events = notice -> {};
-    private static volatile Optional<Connection> zooKeeper = Optional.empty();
-    private static volatile Optional<Connection> kafka = Optional.empty();
+
+    private static volatile Runnable closeZooKeeper = () -> {};
+    private static volatile Runnable closeKafka = () -> {};
+    private static volatile LongSupplier session = () -> 0;
 
     private Given() {}
 
-    /** Something open on the cluster. */
-    interface Connection {
-        void close();
-
-        /** The id of its ZooKeeper session, 0 if there is none. */
-        long session();
-    }
-
     /**
-     * The value that this exercise gave under {@code name}.
+     * The value that the exercise gave under {@code name}.
      *
      * @throws IllegalArgumentException when there is none of that name
      */
     public static String value(String name) {
-        Map<String, String> given = environment().values();
+        Map<String, String> given = Workers.environment().values();
         return Optional.ofNullable(given.get(name))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no value is given as \"" + name + "\"; given are " + new TreeSet<>(given.keySet())));
     }
 
-    private static Environment environment() {
-        return Instance.ofCaller()
-                .map(Instance::environment)
-                .orElse(new Environment(connectString, bootstrapServers, values));
-    }
-
-    static void eventsGoTo(Consumer<String> consumer) {
-        events = consumer;
-    }
-
-    static void event(String notice) {
-        events.accept(notice);
-    }
-
-    static void connect(String toZooKeeper, String toKafka, Map<String, String> given) {
-        close();
-        connectString = toZooKeeper;
-        bootstrapServers = toKafka;
-        values = Map.copyOf(given);
+    /** A string argument of the current call of a worker in a fault search. */
+    public static String argument(int index) {
+        return WorkerInstance.ofCaller().orElseThrow().argument(index);
     }
 
     /** Where this JVM reaches the ensemble; empty where the cluster has no ZooKeeper. */
     public static String connectString() {
-        return environment().connectString();
+        return Workers.environment().connectString();
     }
 
     /** Where this JVM reaches the brokers; empty where the cluster has no Kafka. */
     public static String bootstrapServers() {
-        return environment().bootstrapServers();
+        return Workers.environment().bootstrapServers();
     }
 
-    static void opened(Optional<Connection> zooKeeperConnection, Optional<Connection> kafkaConnection) {
-        zooKeeper = zooKeeperConnection.or(() -> zooKeeper);
-        kafka = kafkaConnection.or(() -> kafka);
+    static void zooKeeperOpened(LongSupplier sessionId, Runnable close) {
+        session = sessionId;
+        closeZooKeeper = close;
     }
 
-    static long session() {
-        return zooKeeper.map(Connection::session).orElse(0L);
+    static void kafkaOpened(Runnable close) {
+        closeKafka = close;
     }
 
-    static void close() {
-        zooKeeper.ifPresent(Connection::close);
-        kafka.ifPresent(Connection::close);
-        zooKeeper = Optional.empty();
-        kafka = Optional.empty();
+    /** The id of the session of {@code zk}, or 0 if there is none. */
+    public static long session() {
+        return session.getAsLong();
+    }
+
+    public static void close() {
+        closeZooKeeper.run();
+        closeKafka.run();
+        zooKeeperOpened(() -> 0, () -> {});
     }
 }

@@ -7,8 +7,10 @@ import java.sql.Statement;
 import java.util.StringJoiner;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import quorumbook.agent.trace.TracedJdbc;
+import quorumbook.agent.worker.WorkerInstance;
 
-/** The in-memory databases that the {@link Instance}s of this JVM share. The kit's {@code Database} calls these methods. */
+/** The in-memory databases that the {@link WorkerInstance}s of this JVM share. The kit's {@code Database} calls these methods. */
 public final class GivenDatabase {
     /** A statement waits for a lock for longer than a paused worker holds it. */
     private static final String SETTINGS = ";LOCK_TIMEOUT=120000;DB_CLOSE_ON_EXIT=FALSE";
@@ -18,7 +20,7 @@ public final class GivenDatabase {
     /** H2 drops a database with its last connection, so the calling instance keeps one until it stops. */
     public static void create(String name, String script) throws SQLException {
         Connection connection = untraced(name).getConnection();
-        TracedJdbc.closeOnStop(Instance.ofCaller().orElseThrow(), connection);
+        TracedJdbc.closeOnStop(WorkerInstance.ofCaller().orElseThrow(), connection);
         try (Statement statement = connection.createStatement()) {
             statement.execute(script);
         }
@@ -26,7 +28,7 @@ public final class GivenDatabase {
 
     /** What the learner's program gets. */
     public static DataSource dataSource(String name) {
-        return TracedJdbc.of(untraced(name), Instance.ofCaller().orElseThrow());
+        return TracedJdbc.of(untraced(name), WorkerInstance.ofCaller().orElseThrow());
     }
 
     /** The first column of each row, or the error: a table does not exist for a moment while a program alters it. */

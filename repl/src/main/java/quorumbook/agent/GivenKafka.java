@@ -17,60 +17,68 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import quorumbook.agent.client.KafkaSettings;
+import quorumbook.agent.instrument.ProgramResources;
+import quorumbook.agent.snippet.SnippetRunner;
+import quorumbook.agent.trace.AckTrackingProducer;
+import quorumbook.agent.trace.TracedConsumer;
+import quorumbook.agent.trace.TracedProducer;
+import quorumbook.agent.worker.WorkerInstance;
+import quorumbook.agent.worker.WorkerLogs;
 
 /** The learner's {@code admin}, and producers and consumers of text that know the lab's brokers. */
 public final class GivenKafka {
     private static final List<AutoCloseable> OPEN = new CopyOnWriteArrayList<>();
 
-    private static volatile Map<String, Integer> most = Map.of();
+    private static volatile Map<String, Integer> limits = Map.of();
 
     private GivenKafka() {}
 
-    /**
-     * What producers are given from now on, of time or of memory, unless the program asks for less; they remember what they
-     * tell it of its records.
-     */
+    /** Caps these numeric settings of every later producer, and makes those producers track their acknowledgements. */
     public static void atMost(Map<String, Integer> settings) {
-        most = Map.copyOf(settings);
+        limits = Map.copyOf(settings);
     }
 
     /**
-     * Of how many records whose values begin so the program was told what became of them, and how many were acknowledged:
-     * {@code "300 214"}. Empty if it was told of none at all, as one that has producers of its own.
+     * Among the records whose values have that prefix, how many sends completed and how many were acknowledged: {@code
+     * "300 214"}. Empty if no send completed, as in a program that creates its own producers.
      */
-    public static String fates(String stem) {
-        return TellingProducer.fates(stem);
+    public static String fates(String prefix) {
+        return AckTrackingProducer.outcomes(prefix);
     }
 
     public static Admin admin() {
-        return SnippetLoader.share("admin", kept(Admin.create(configuration(Map.of()))));
+        return SnippetRunner.share("admin", closedLater(Admin.create(configuration(Map.of()))));
     }
 
     /** A producer of text; {@code more} overrides or adds to its configuration. */
     public static KafkaProducer<String, String> producer(Map<String, ?> more) {
         Map<String, Object> all = new HashMap<>(more);
-        most.forEach((setting, limit) -> all.merge(setting, limit, (said, other) -> less(said, limit)));
-        Set<String> imposed = new HashSet<>(most.keySet());
+        limits.forEach((setting, limit) -> all.merge(setting, limit, (requested, other) -> capped(requested, limit)));
+        Set<String> imposed = new HashSet<>(limits.keySet());
         imposed.removeIf(setting -> Objects.equals(all.get(setting), more.get(setting)));
         try {
-            return kept(KafkaSettings.imposing(imposed, () -> producerOfText(all)));
+            return closedLater(KafkaSettings.imposing(imposed, () -> producerOfText(all)));
         } catch (KafkaException e) {
-            // Some settings do not go together, such as a time-out and the pause that it contains: the program's count.
-            return kept(producerOfText(more));
+            // A cap can conflict with another setting, as a timeout does with linger.ms. The program's settings win
+            // then.
+            return closedLater(producerOfText(more));
         }
     }
 
-    /** What is no number is for the producer to refuse. */
-    private static Object less(Object said, int limit) {
-        return said.toString().matches("\\d{1,18}") && Long.parseLong(said.toString()) > limit ? limit : said;
+    /** A value that is not a number stays, for the producer to refuse. */
+    private static Object capped(Object requested, int limit) {
+        return requested.toString().matches("\\d{1,18}") && Long.parseLong(requested.toString()) > limit
+                ? limit
+                : requested;
     }
 
     private static KafkaProducer<String, String> producerOfText(Map<String, ?> more) {
-        // In a transaction all records share one fate, and no callback tells it.
-        if (!most.isEmpty() && !more.containsKey("transactional.id")) {
-            return new TellingProducer(configuration(more));
+        // All records of a transaction have the same outcome, which no callback reports.
+        if (!limits.isEmpty() && !more.containsKey("transactional.id")) {
+            return new AckTrackingProducer(configuration(more));
         }
-        return WorkerLogs.areKept()
+        return WorkerLogs.isCapturing()
                 ? new TracedProducer<>(configuration(more), new StringSerializer(), new StringSerializer())
                 : new KafkaProducer<>(configuration(more), new StringSerializer(), new StringSerializer());
     }
@@ -86,7 +94,7 @@ public final class GivenKafka {
                 more.containsKey(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)
                         ? Set.of()
                         : Set.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG),
-                () -> WorkerLogs.areKept()
+                () -> WorkerLogs.isCapturing()
                         ? new TracedConsumer<>(all, new StringDeserializer(), new StringDeserializer())
                         : new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
         ProgramResources.track(consumer);
@@ -100,8 +108,8 @@ public final class GivenKafka {
         return configuration;
     }
 
-    private static <T extends AutoCloseable> T kept(T client) {
-        Optional<Instance> instance = Instance.ofCaller();
+    private static <T extends AutoCloseable> T closedLater(T client) {
+        Optional<WorkerInstance> instance = WorkerInstance.ofCaller();
         if (instance.isPresent()) {
             instance.get().onStop(() -> close(client));
             return client;
@@ -111,18 +119,10 @@ public final class GivenKafka {
         if (!(client instanceof Admin)) {
             ProgramResources.track(client);
         }
-        Given.opened(Optional.empty(), Optional.of(new Given.Connection() {
-            @Override
-            public void close() {
-                OPEN.forEach(GivenKafka::close);
-                OPEN.clear();
-            }
-
-            @Override
-            public long session() {
-                return 0;
-            }
-        }));
+        Given.kafkaOpened(() -> {
+            OPEN.forEach(GivenKafka::close);
+            OPEN.clear();
+        });
         return client;
     }
 

@@ -1,64 +1,51 @@
 package quorumbook.agent;
 
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import quorumbook.agent.protocol.Notice;
+import quorumbook.agent.snippet.SnippetRunner;
+import quorumbook.agent.thread.Daemons;
+import quorumbook.agent.worker.WorkerLogs;
 import quorumbook.labs.history.Event;
 
 /** The learner's {@code zk}: a client of the lab's ensemble whose events are shown above the prompt. */
 public final class GivenZooKeeper {
     private static final int SESSION_TIMEOUT_MILLIS = 10_000;
     private static final long FIRST_CONNECTION_SECONDS = 5;
-    private static final int LONGEST_CLOSE_MILLIS = 1000;
-    private static final long BETWEEN_LOOKS_MILLIS = 2;
+    private static final int CLOSE_TIMEOUT_MILLIS = 1000;
+    private static final long POLL_MILLIS = 2;
 
     private GivenZooKeeper() {}
 
-    /** A new client; waits a little for its session, since an id of 0 is of no use to anyone. */
+    /** Creates a client, and waits briefly for its session, because the session's id is 0 until then. */
     public static ZooKeeper open() throws IOException, InterruptedException {
-        Reporting reporting = new Reporting();
-        ZooKeeper client = new ZooKeeper(Given.connectString(), SESSION_TIMEOUT_MILLIS, reporting);
-        Given.opened(Optional.of(connection(client)), Optional.empty());
-        if (!reporting.connected.await(FIRST_CONNECTION_SECONDS, TimeUnit.SECONDS)) {
+        SessionWatcher watcher = new SessionWatcher();
+        ZooKeeper client = new ZooKeeper(Given.connectString(), SESSION_TIMEOUT_MILLIS, watcher);
+        Given.zooKeeperOpened(() -> client.getState().isAlive() ? client.getSessionId() : 0, () -> end(client));
+        if (!watcher.connected.await(FIRST_CONNECTION_SECONDS, TimeUnit.SECONDS)) {
             reportNotConnected();
         }
-        return SnippetLoader.share("zk", client);
+        return SnippetRunner.share("zk", client);
     }
 
     private static void reportNotConnected() {
-        if (System.err instanceof WorkerStream log) {
-            log.print(Notice.NOT_CONNECTED.inEnglish(FIRST_CONNECTION_SECONDS));
+        if (WorkerLogs.captures(System.err)) {
+            System.err.print(Notice.NOT_CONNECTED.inEnglish(FIRST_CONNECTION_SECONDS));
         } else {
             Notice.NOT_CONNECTED.send(FIRST_CONNECTION_SECONDS);
         }
     }
 
-    private static Given.Connection connection(ZooKeeper client) {
-        return new Given.Connection() {
-            @Override
-            public void close() {
-                end(client);
-            }
-
-            @Override
-            public long session() {
-                return client.getState().isAlive() ? client.getSessionId() : 0;
-            }
-        };
-    }
-
-    /** Returns when a server has ended the session: afterwards the client tidies up for a tenth of a second. */
+    /** Returns as soon as a server has ended the session. The client needs another 100 ms to clean up. */
     private static void end(ZooKeeper client) {
-        Thread closing = new Thread(() -> closeNow(client), "zk-closing");
-        closing.setDaemon(true);
-        closing.start();
+        Thread closing = Daemons.start("zk-closing", () -> closeNow(client));
         try {
             while (closing.isAlive() && client.getState().isAlive()) {
-                closing.join(BETWEEN_LOOKS_MILLIS);
+                closing.join(POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -67,14 +54,14 @@ public final class GivenZooKeeper {
 
     private static void closeNow(ZooKeeper client) {
         try {
-            client.close(LONGEST_CLOSE_MILLIS);
+            client.close(CLOSE_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Says what the session lives through and which watches fired. */
-    private static final class Reporting implements Watcher {
+    /** Tells the learner of session events and of watches that fired. */
+    private static final class SessionWatcher implements Watcher {
         private final CountDownLatch connected = new CountDownLatch(1);
 
         @Override

@@ -1,7 +1,13 @@
 /**
- * What runs inside a JVM that does something for the learner: it loads and invokes what JShell compiled, or runs the main
- * class of a tool, and speaks in frames over its standard streams. Needs java.base alone; only the classes named after
- * ZooKeeper and Kafka touch those libraries, and only when they are asked for. Knows nothing of the workbook.
+ * The classes that generated Java calls by name: the predefined {@code zk}, {@code admin}, {@code given} and {@code
+ * report}, and the calls of trials. Exercises and stored answers contain these names, so they must not move. Start at
+ * {@link quorumbook.agent.Given}.
+ *
+ * <p>Runs in an agent JVM, on any thread of the learner's code. The clients that it opens end with their worker, or
+ * when {@code Given.close} is called.
+ *
+ * <p>The agent's packages need only java.base, and load ZooKeeper, Kafka, H2 and slf4j only when the learner's code
+ * does. They know nothing of the workbook.
  */
 @NullMarked
 package quorumbook.agent;

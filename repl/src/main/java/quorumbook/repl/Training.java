@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.cli.terminal.MadeTerminal;
 import quorumbook.repl.cli.terminal.NativeLibrary;
-import quorumbook.repl.engine.jvm.Trainee;
+import quorumbook.repl.engine.launch.TrainingRun;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.runtime.LearnerArchive;
 import quorumbook.repl.runtime.ToolsArchive;
@@ -77,7 +77,7 @@ final class Training {
         try (MadeTerminal terminal = MadeTerminal.open()) {
             NativeLibrary.keepIn(archive.place().resolveSibling("native"));
             new ScriptedInput(terminal.picture(), terminal.keyboard()).type(TYPED);
-            return Trainee.run(trainee, terminal.file(), environment, PATIENCE) ? 0 : UNTRAINED;
+            return TrainingRun.run(trainee, terminal.file(), environment, PATIENCE) ? 0 : UNTRAINED;
         } finally {
             Folders.delete(folder);
         }

@@ -14,18 +14,21 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import quorumbook.agent.protocol.Environment;
+import quorumbook.agent.worker.Workers;
 
 /** Producers of brokers that do not exist: what can be told of their configuration without any. */
 class GivenKafkaTest {
     @BeforeEach
     void connect() {
-        Given.connect("", "localhost:1", Map.of());
+        Workers.setJvmEnvironment(new Environment("", "localhost:1", Map.of()));
     }
 
     @AfterEach
     void disconnect() {
         GivenKafka.atMost(Map.of());
-        Given.connect("", "", Map.of());
+        Given.close();
+        Workers.setJvmEnvironment(new Environment("", "", Map.of()));
     }
 
     @Test

@@ -1,12 +1,12 @@
 package quorumbook.labs.fault;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import quorumbook.labs.io.FrameScanner;
 
 /** Cuts what comes in into frames: four bytes of length, then so many bytes. */
 final class Frames {
@@ -15,42 +15,57 @@ final class Frames {
 
     private static final int CHUNK = 8 * 1024;
 
-    private final DataInputStream in;
+    private final InputStream in;
+    private final FrameScanner scanner = new FrameScanner();
+    private final byte[] chunk = new byte[CHUNK];
+    private int position;
+    private int end;
 
     Frames(InputStream in) {
-        this.in = new DataInputStream(new BufferedInputStream(in, CHUNK));
+        this.in = in;
     }
 
     /** The next frame with its length in front; empty at the end. */
     Optional<byte[]> next() throws IOException {
-        in.mark(4);
-        int first = in.read();
-        if (first < 0) {
-            return Optional.empty();
+        ByteArrayOutputStream frame = new ByteArrayOutputStream();
+        while (fill()) {
+            int piece = scanner.take(chunk, position, end);
+            frame.write(chunk, position, piece);
+            position += piece;
+            if (frame.size() == Integer.BYTES && (scanner.length() < 0 || scanner.length() >= LONGEST)) {
+                throw new IOException("a frame of " + scanner.length() + " bytes");
+            }
+            if (scanner.isAtBoundary()) {
+                return Optional.of(frame.toByteArray());
+            }
         }
-        in.reset();
-        int length = in.readInt();
-        if (length < 0 || length >= LONGEST) {
-            throw new IOException("a frame of " + length + " bytes");
+        if (frame.size() > 0) {
+            throw new EOFException();
         }
-        byte[] frame = new byte[4 + length];
-        ByteBuffer.wrap(frame).putInt(length);
-        in.readFully(frame, 4, length);
-        return Optional.of(frame);
+        return Optional.empty();
     }
 
     /** Whatever has come in; empty at the end. */
     Optional<byte[]> some() throws IOException {
-        byte[] chunk = new byte[CHUNK];
-        int read = in.read(chunk);
-        return read < 0 ? Optional.empty() : Optional.of(Arrays.copyOf(chunk, read));
+        if (!fill()) {
+            return Optional.empty();
+        }
+        byte[] rest = Arrays.copyOfRange(chunk, position, end);
+        position = end;
+        return Optional.of(rest);
     }
 
     /** Whether text comes instead of frames: a four-letter word. Waits for the first bytes. */
     boolean isText() throws IOException {
-        in.mark(1);
-        int first = in.read();
-        in.reset();
-        return first >= LONGEST >>> 24;
+        return fill() && Byte.toUnsignedInt(chunk[position]) >= LONGEST >>> 24;
+    }
+
+    /** Waits until there is an unread byte, and returns false at the end of the stream. */
+    private boolean fill() throws IOException {
+        if (position == end) {
+            end = Math.max(0, in.read(chunk));
+            position = 0;
+        }
+        return position < end;
     }
 }

@@ -19,7 +19,7 @@ import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.repl.course.PracticeCluster;
-import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.SandboxRestrictions;
 

@@ -15,21 +15,21 @@ import quorumbook.labs.fault.Demands;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.engine.Completeness;
 import quorumbook.repl.engine.Connections;
-import quorumbook.repl.engine.Evaluation;
-import quorumbook.repl.engine.LearnerJava;
-import quorumbook.repl.engine.LearnerPrograms;
-import quorumbook.repl.engine.OpenedFiles;
 import quorumbook.repl.engine.Output;
-import quorumbook.repl.engine.Result;
-import quorumbook.repl.engine.Variable;
-import quorumbook.repl.engine.WarmPool;
-import quorumbook.repl.engine.jvm.ProcessGround;
+import quorumbook.repl.engine.launch.ProcessLauncher;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.shell.Variable;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.engine.tools.KafkaTools;
 import quorumbook.repl.engine.tools.Pipes;
 import quorumbook.repl.engine.tools.ToolFiles;
 import quorumbook.repl.engine.tools.ZkTool;
+import quorumbook.repl.engine.worker.LearnerPrograms;
+import quorumbook.repl.engine.worker.WorkerJvmPool;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -48,12 +48,12 @@ public final class Interpreters implements AutoCloseable {
     private final Screen screen;
     private final ScreenOutput output;
     private final Supplier<LearnerJava> opening;
-    private final WarmPool pool;
+    private final WorkerJvmPool pool;
     private final LearnerPrograms programs;
     private final CommandLineTools tools;
     private final Supplier<Optional<String>> unstarted;
     private final Optional<Sandbox> sandbox;
-    private final List<ProcessGround> outsideSandbox;
+    private final List<ProcessLauncher> outsideSandbox;
     private Optional<LearnerJava> java = Optional.empty();
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
@@ -61,12 +61,12 @@ public final class Interpreters implements AutoCloseable {
     /** @param unstarted why one of the JVMs did not start, if one did not */
     private Interpreters(
             ScreenOutput output,
-            WarmPool pool,
+            WorkerJvmPool pool,
             Supplier<LearnerJava> opening,
             Supplier<Optional<String>> unstarted,
             CommandLineTools tools,
             Optional<Sandbox> sandbox,
-            List<ProcessGround> outsideSandbox) {
+            List<ProcessLauncher> outsideSandbox) {
         this.outsideSandbox = outsideSandbox;
         this.sandbox = sandbox;
         this.screen = output.screen();
@@ -87,7 +87,7 @@ public final class Interpreters implements AutoCloseable {
     public static Interpreters of(Program program, Station station, Screen screen) {
 
         ScreenOutput output = new ScreenOutput(screen);
-        ProcessGround ground = new ProcessGround();
+        ProcessLauncher ground = new ProcessLauncher();
         Pipes pipes = new Pipes(output, new ToolFiles.OfThisMachine());
         KafkaTools kafka = KafkaTools.open(
                 () -> ClassPaths.kafkaTools(program.places().home()),
@@ -121,7 +121,7 @@ public final class Interpreters implements AutoCloseable {
                 KafkaTools.open(() -> ClassPaths.kafkaTools(program.places().home()), sandbox.ground(), pipes);
         return new Interpreters(
                 onScreen,
-                WarmPool.of(sandbox.settings()),
+                WorkerJvmPool.of(sandbox.settings()),
                 () -> LearnerJava.open(sandbox.settings(), output, program.compilers()),
                 sandbox.ground()::trouble,
                 new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),

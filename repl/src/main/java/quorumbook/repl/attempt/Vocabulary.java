@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import quorumbook.repl.engine.Explanation;
-import quorumbook.repl.engine.LearnerJava;
+import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.tools.KafkaTools;
 import quorumbook.repl.engine.tools.ZkTool;
 import quorumbook.repl.page.Page;
@@ -35,15 +35,15 @@ public final class Vocabulary {
 
     /** What the class or method at the cursor is for, if that is known. */
     public Optional<Page> explain(String source, int cursor) {
-        List<Explanation> known = java.get().explain(source, cursor);
+        List<JavadocEntry> known = java.get().explain(source, cursor);
         return known.isEmpty() ? Optional.empty() : Optional.of(page(known));
     }
 
-    private static Page page(List<Explanation> known) {
+    private static Page page(List<JavadocEntry> known) {
         Page.Writing page = Page.writing();
         // Many are a list, which has to fit on the screen.
         boolean apart = known.size() <= FEW;
-        for (Explanation each : known) {
+        for (JavadocEntry each : known) {
             each.signatures().forEach(signature -> page.indented(4, Span.code(signature)));
             each.text().lines().forEach(line -> page.indented(2, Span.plain(line.isEmpty() ? "" : "  " + line)));
             if (apart) {

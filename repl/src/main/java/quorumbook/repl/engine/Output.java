@@ -3,8 +3,8 @@ package quorumbook.repl.engine;
 import java.util.Optional;
 
 /**
- * Where a running program's words go, and where its input comes from. Called from threads of the engine, while
- * {@code evaluate} waits; {@link #line} may wait and is interrupted when the program is.
+ * Receives a running program's output, and supplies its input. The engine's threads call it while {@code evaluate}
+ * waits. {@link #line} may block, and is interrupted when the program is.
  */
 public interface Output {
     /** Printed on standard output; any piece of text, not whole lines. */
@@ -16,11 +16,11 @@ public interface Output {
     /** The line that a program reading its standard input gets; empty ends that input. */
     Optional<String> line(String prompt);
 
-    /** Whether somebody is there to end a program that would go on for ever. */
+    /** Whether a person is present who can stop a program that never ends. */
     default boolean isAttended() {
         return false;
     }
 
-    /** Something that happened by itself, such as a watch that fired; at any time. */
+    /** An asynchronous event, such as a watch that fired. It may come at any time. */
     void event(String sentence);
 }

@@ -1,6 +1,9 @@
 /**
- * The learner's Java: snippets are read and compiled here by JShell and run in another JVM, which may exit, hang or die
- * without taking anything along but the values of its variables. Knows nothing of lessons, commands or terminals.
+ * The layer that runs the learner's Java. Start at {@code snippet.LearnerJava} for what is typed, and at {@code
+ * worker.LearnerPrograms} for what a trial runs. It knows nothing of lessons, commands or terminals.
+ *
+ * <p>This package has only what the sub-packages share, such as the {@link quorumbook.repl.engine.Predefined} names. It
+ * runs in the workbook and in a compiler JVM, on any thread, and holds nothing that must be closed.
  */
 @NullMarked
 package quorumbook.repl.engine;

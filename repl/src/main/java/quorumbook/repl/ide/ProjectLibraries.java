@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.repl.engine.jvm.Launch;
+import quorumbook.repl.engine.launch.JvmSpec;
 
 /** The installed client jars, as Maven and javac are told of them. They are not copied, so a zip of the project stays small. */
 record ProjectLibraries(List<Path> jars) {
@@ -52,7 +52,7 @@ record ProjectLibraries(List<Path> jars) {
     }
 
     Map<String, String> pomValues() {
-        Path own = Launch.agentPath().toAbsolutePath();
+        Path own = JvmSpec.agentPath().toAbsolutePath();
         Path lib = own.resolveSibling("");
         StringBuilder installed = new StringBuilder();
         StringBuilder central = new StringBuilder();

@@ -3,8 +3,8 @@ package quorumbook.repl.runtime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import quorumbook.repl.engine.LearnerRehearsal;
-import quorumbook.repl.engine.Settings;
+import quorumbook.repl.engine.snippet.LearnerSettings;
+import quorumbook.repl.engine.snippet.SnippetTraining;
 
 /**
  * The class-data archive of the learner's JVM, beside the workbook's own.
@@ -28,8 +28,8 @@ public record LearnerArchive(Path place) {
     }
 
     /** What the learner's JVM is made of, with its archive where there is one. */
-    public static Settings settings() {
-        Settings settings = Settings.of(OwnLibraries.after(ClassPaths.learner()));
+    public static LearnerSettings settings() {
+        LearnerSettings settings = LearnerSettings.of(OwnLibraries.after(ClassPaths.learner()));
         return ofThisStart()
                 .map(archive -> settings.withArchive(archive.place()))
                 .orElse(settings);
@@ -37,6 +37,6 @@ public record LearnerArchive(Path place) {
 
     /** Makes it; takes a few seconds. */
     public void make() throws IOException {
-        LearnerRehearsal.of(Settings.of(ClassPaths.learner()), place);
+        SnippetTraining.of(LearnerSettings.of(ClassPaths.learner()), place);
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.engine.jvm.Launch;
+import quorumbook.repl.engine.launch.JvmSpec;
 
 /** The jars and class folders of {@code --class-path}. They are set once, before the prompt opens. Graders never have them. */
 public final class OwnLibraries {
@@ -44,7 +44,7 @@ public final class OwnLibraries {
     static List<Path> after(List<Path> ours) {
         return packages.isEmpty()
                 ? ours
-                : Stream.of(ours, List.of(Launch.agentPath()), packages.keySet())
+                : Stream.of(ours, List.of(JvmSpec.agentPath()), packages.keySet())
                         .flatMap(Collection::stream)
                         .toList();
     }

@@ -26,7 +26,7 @@ import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.engine.Compilers;
+import quorumbook.repl.engine.compiler.CompilerPool;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -41,7 +41,7 @@ public final class Program implements AutoCloseable {
     private final Run run;
     private final Station mainStation;
     private Optional<SandboxProvider> provider = Optional.empty();
-    private Optional<Compilers> compilers = Optional.empty();
+    private Optional<CompilerPool> compilers = Optional.empty();
     private Optional<Backends.Chosen> chosen = Optional.empty();
     private Optional<Backend> onStandardPorts = Optional.empty();
 
@@ -89,12 +89,12 @@ public final class Program implements AutoCloseable {
     }
 
     /** What compiles strangers' submissions, one after the other. */
-    public synchronized Compilers compilers() {
+    public synchronized CompilerPool compilers() {
         if (closed) {
             throw new ClusterException("The workbook is closing.");
         }
         if (compilers.isEmpty()) {
-            compilers = Optional.of(new Compilers());
+            compilers = Optional.of(new CompilerPool());
         }
         return compilers.get();
     }
@@ -246,7 +246,7 @@ public final class Program implements AutoCloseable {
             closed = true;
         }
 
-        compilers.ifPresent(Compilers::close);
+        compilers.ifPresent(CompilerPool::close);
         // Nobody begins another once closed is set.
         stations.forEach(Station::close);
         brokers.forEach(StandaloneBroker::close);

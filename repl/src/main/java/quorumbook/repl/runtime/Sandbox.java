@@ -14,33 +14,33 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.engine.Evaluation;
-import quorumbook.repl.engine.Failure;
 import quorumbook.repl.engine.Output;
-import quorumbook.repl.engine.Result;
-import quorumbook.repl.engine.Settings;
-import quorumbook.repl.engine.jvm.LimitErrors;
-import quorumbook.repl.engine.jvm.SandboxGround;
+import quorumbook.repl.engine.launch.LimitErrors;
+import quorumbook.repl.engine.launch.SandboxLauncher;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.ExceptionInfo;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.snippet.LearnerSettings;
 
 /** Where one stranger's submission runs, and what it has run into. */
 public final class Sandbox {
     /** What is kept of what a submission prints, for whoever reads its transcript. */
     private static final long MOST_CHARACTERS = 1 << 20;
 
-    private final SandboxGround ground;
-    private final Settings settings;
+    private final SandboxLauncher ground;
+    private final LearnerSettings settings;
     private final Set<ResourceLimit> seen = new ConcurrentSkipListSet<>();
 
     Sandbox(SandboxProvider provider, Run run) {
-        this.ground = new SandboxGround(provider, run);
-        this.settings = Settings.of(ClassPaths.learner()).on(ground, provider.java(run));
+        this.ground = new SandboxLauncher(provider, run);
+        this.settings = LearnerSettings.of(ClassPaths.learner()).on(ground, provider.java(run));
     }
 
-    public SandboxGround ground() {
+    public SandboxLauncher ground() {
         return ground;
     }
 
-    public Settings settings() {
+    public LearnerSettings settings() {
         return settings;
     }
 
@@ -67,8 +67,8 @@ public final class Sandbox {
         }
     }
 
-    private void judge(Optional<Failure> first) {
-        for (Optional<Failure> next = first; next.isPresent(); next = next.flatMap(Failure::cause)) {
+    private void judge(Optional<ExceptionInfo> first) {
+        for (Optional<ExceptionInfo> next = first; next.isPresent(); next = next.flatMap(ExceptionInfo::cause)) {
             LimitErrors.causeOf(next.get().headline()).ifPresent(seen::add);
         }
     }
@@ -80,7 +80,7 @@ public final class Sandbox {
 
     /** Each limit that was reached, in words: {@code "limit: output (printed more than it may)"}. */
     public List<String> limits() {
-        Set<ResourceLimit> all = new TreeSet<>(ground.limits());
+        Set<ResourceLimit> all = new TreeSet<>(ground.reachedLimits());
         all.addAll(seen);
         return all.stream().map(ResourceLimit::note).toList();
     }

@@ -5,16 +5,17 @@ import java.util.function.Supplier;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
-import quorumbook.repl.engine.WarmPool;
-import quorumbook.repl.engine.jvm.ProcessGround;
+import quorumbook.repl.engine.launch.ProcessLauncher;
 import quorumbook.repl.engine.tools.WarmTools;
+import quorumbook.repl.engine.worker.WorkerJvmPool;
 
 /** The cluster and the pre-started JVMs of one prompt, playground or grading job. Its attempts use them in turn. */
 public final class Station implements AutoCloseable {
     private final Supplier<Backend> backend;
     private final Run run;
-    private final ProcessGround workers = new ProcessGround();
-    private final WarmPool warmPool = WarmPool.of(LearnerArchive.settings().on(workers));
+    private final ProcessLauncher workers = new ProcessLauncher();
+    private final WorkerJvmPool warmPool =
+            WorkerJvmPool.of(LearnerArchive.settings().on(workers));
     private final WarmTools warmTools = new WarmTools();
     private Optional<Clusters> clusters = Optional.empty();
     private boolean closed;
@@ -36,12 +37,12 @@ public final class Station implements AutoCloseable {
     }
 
     /** JVMs for the workers that run the learner's program. */
-    public WarmPool warmPool() {
+    public WorkerJvmPool warmPool() {
         return warmPool;
     }
 
     /** Where those are started. */
-    public ProcessGround workers() {
+    public ProcessLauncher workers() {
         return workers;
     }
 

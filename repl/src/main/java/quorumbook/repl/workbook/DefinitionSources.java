@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.engine.OpenedFiles;
+import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.file.StoredFile;
 
 /** Keeps copies of the files from which a lesson's definitions were opened, so that their lines can be named after a restart. */

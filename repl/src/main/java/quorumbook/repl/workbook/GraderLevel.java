@@ -8,8 +8,8 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.engine.Connections;
-import quorumbook.repl.engine.JavaLevel;
-import quorumbook.repl.engine.Problem;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.shell.JavaLevel;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.ClassPaths;
@@ -42,7 +42,7 @@ public final class GraderLevel {
         Lab lab = book.lab(exercise).orElseThrow();
         int level = book.syllabus().javaLevel();
 
-        List<Problem> refused = JavaLevel.refusals(submission, level, ClassPaths.learner(), connectionsOf(lab));
+        List<CompileProblem> refused = JavaLevel.refusals(submission, level, ClassPaths.learner(), connectionsOf(lab));
         if (refused.isEmpty()) {
             return Page.empty();
         }
@@ -50,9 +50,9 @@ public final class GraderLevel {
                 .line(Span.warning(Message.of(
                         "{0} is graded with Java {1}, which refuses these lines. Change them before you hand in:",
                         exercise, level)));
-        for (Problem problem : refused) {
+        for (CompileProblem problem : refused) {
             page.indented(2, Span.code("  " + problem.lineText().strip()))
-                    .indented(4, Span.plain(Message.of("    {0}", Problem.inAClause(List.of(problem)))));
+                    .indented(4, Span.plain(Message.of("    {0}", CompileProblem.inAClause(List.of(problem)))));
         }
         return page.done();
     }

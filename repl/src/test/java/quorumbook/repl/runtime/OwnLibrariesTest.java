@@ -30,7 +30,7 @@ class OwnLibrariesTest {
         }
         OwnLibraries.use(List.of(jar));
 
-        assertThat(LearnerArchive.settings().classPath()).endsWith(jar);
+        assertThat(LearnerArchive.settings().spec().classPath()).endsWith(jar);
         assertThat(OwnLibraries.usedBy("import com.json.*;")).containsExactly(jar);
         assertThat(OwnLibraries.usedBy("import com.json.other.Mapper;")).isEmpty();
     }

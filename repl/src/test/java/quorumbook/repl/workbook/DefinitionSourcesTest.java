@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import quorumbook.repl.engine.OpenedFiles;
+import quorumbook.repl.engine.snippet.OpenedFiles;
 
 class DefinitionSourcesTest {
     private static final String WORK = "void work() {\n}";

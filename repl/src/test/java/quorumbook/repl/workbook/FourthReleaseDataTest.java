@@ -21,7 +21,7 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.engine.OpenedFiles;
+import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.site.SiteFolder;
 import quorumbook.repl.site.data.FailureExample;

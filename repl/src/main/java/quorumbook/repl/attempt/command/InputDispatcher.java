@@ -16,7 +16,7 @@ import quorumbook.repl.attempt.StartDeclinedException;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.course.Glossary;
-import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.tools.ZkTool;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;

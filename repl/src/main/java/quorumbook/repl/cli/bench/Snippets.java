@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import jdk.jshell.JShell;
 import quorumbook.labs.cluster.Progress;
-import quorumbook.repl.engine.LearnerJava;
 import quorumbook.repl.engine.Output;
-import quorumbook.repl.engine.Settings;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.LearnerSettings;
 
 /** A warm snippet in the learner's JVM, against JShell's own way of running a snippet in another JVM. */
 final class Snippets implements Contest {
@@ -33,7 +33,7 @@ final class Snippets implements Contest {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        ours = Optional.of(LearnerJava.open(Settings.of(List.of()), new Silence()));
+        ours = Optional.of(LearnerJava.open(LearnerSettings.of(List.of()), new Silence()));
         other = Optional.of(JShell.create());
         for (int i = 0; i < WARM_UPS; i++) {
             ours.get().evaluate(snippet());

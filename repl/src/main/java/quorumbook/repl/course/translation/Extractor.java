@@ -50,7 +50,9 @@ public final class Extractor {
             new Area("workbook", REPL + "(PromptLauncher|workbook/|page/|cli/terminal/|file/|i18n/Languages).*"),
             new Area("files", TEXT + "(DecodedText|FileFormat|LimitedInput)\\.java"),
             new Area("help", "repl/src/main/resources/.*/help/.*"),
-            new Area("java-and-tools", REPL + "(engine/(?!Preload|LearnerRehearsal)|input/).*|.*/agent/Notice\\.java"),
+            new Area(
+                    "java-and-tools",
+                    REPL + "(engine/(?!Predefined|snippet/SnippetTraining)|input/).*|.*/agent/protocol/Notice\\.java"),
             new Area(
                     "classroom",
                     REPL

@@ -9,48 +9,58 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.LoggerFactory;
-import quorumbook.agent.Channel;
-import quorumbook.agent.FrameOutput;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.FrameOutput;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.sandbox.SandboxedJvm;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.JvmLimits;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.launch.LifecycleLog;
+import quorumbook.repl.engine.tunnel.TunnelGateway;
 
-/** A running JVM with our agent in it. One command at a time; everything else from any thread. */
+/** A running agent JVM. One thread at a time may send commands, and any thread may call the other methods. */
 public final class ChildJvm implements AutoCloseable {
-    private static final long LONGEST_REPLY_SECONDS = 10;
-    private static final long STOPPING_MILLIS = 200;
-    private static final long PATIENCE_MILLIS = 1500;
+    private static final long REPLY_TIMEOUT_SECONDS = 10;
+    private static final long STOP_WRITE_MILLIS = 200;
+    private static final long SHUTDOWN_MILLIS = 1500;
 
     private final SandboxedJvm jvm;
-    private final Ground ground;
-    private final Bounds bounds;
-    private final Listener listener;
+    private final JvmLauncher launcher;
+    private final JvmLimits limits;
+    private final JvmListener listener;
     private final FrameOutput frames;
-    private final Gateway gateway;
-    private final Attendant attendant;
-    private final Allowance allowance;
-    private final Hearing hearing;
-    private final Exchange exchange = new Exchange();
+    private final TunnelGateway gateway;
+    private final RequestHandler requests;
+    private final LimitEnforcer enforcer;
+    private final FrameDispatcher dispatcher;
+    private final LifecycleLog log;
+    private final CommandExchange exchange = new CommandExchange();
     private volatile boolean closing;
 
-    private ChildJvm(SandboxedJvm jvm, Ground ground, Listener listener) {
+    private ChildJvm(SandboxedJvm jvm, JvmLauncher launcher, JvmListener listener, LifecycleLog log) {
         this.jvm = jvm;
-        this.ground = ground;
-        this.bounds = ground.bounds();
+        this.log = log;
+        this.launcher = launcher;
+        this.limits = launcher.limits();
         this.listener = listener;
         this.frames = new FrameOutput(jvm.input());
-        this.allowance = new Allowance(ground, jvm::kill);
-        this.gateway = new Gateway(frames, bounds.mostWaiting(), allowance::passed);
-        this.attendant = new Attendant(frames, listener, bounds.mostWaiting(), jvm::kill);
-        this.hearing = new Hearing(jvm, listener, exchange, gateway, attendant, allowance, this::leave);
+        this.enforcer = new LimitEnforcer(launcher, () -> terminate(KillReason.LIMIT_EXCEEDED));
+        this.gateway = new TunnelGateway(frames, limits.maxPending(), enforcer::countTraffic);
+        this.requests =
+                new RequestHandler(frames, listener, limits.maxPending(), () -> terminate(KillReason.STREAM_FAILED));
+        this.dispatcher = new FrameDispatcher(jvm, listener, exchange, gateway, requests, enforcer, this::onShutdown);
     }
 
     /** Starts the JVM and returns at once; the first command waits until it is up. */
-    public static ChildJvm start(Launch launch, Listener listener) throws IOException {
-        ChildJvm jvm = new ChildJvm(launch.ground().start(launch), launch.ground(), listener);
-        DaemonThreads.start("child-jvm-frames", jvm::listen);
-        DaemonThreads.start("child-jvm-stderr", jvm.hearing::standardError);
+    public static ChildJvm start(JvmSpec spec, LifecycleLog.Purpose purpose, JvmListener listener) throws IOException {
+        SandboxedJvm process = spec.launcher().start(spec);
+        ChildJvm jvm = new ChildJvm(process, spec.launcher(), listener, LifecycleLog.started(purpose, process));
+        DaemonThreads.start("child-jvm-frames", jvm::readFrames);
+        DaemonThreads.start("child-jvm-stderr", jvm.dispatcher::readStandardError);
         return jvm;
     }
 
@@ -59,7 +69,7 @@ public final class ChildJvm implements AutoCloseable {
         return jvm.pid();
     }
 
-    /** The processor time that it has used so far, without what it has started; nothing where that cannot be known here. */
+    /** The processor time that it has used, without its child processes. Zero if this machine cannot tell. */
     public Duration cpu() {
         return ProcessHandle.of(Math.max(0, pid()))
                 .flatMap(process -> process.info().totalCpuDuration())
@@ -76,33 +86,33 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Gives it these addresses to reach, {@code host:port} each, where it does not reach everything anyway.
+     * Sets the addresses, {@code host:port} each, to which a JVM without a network may connect.
      *
      * @param ensemble those of them that are ZooKeeper's
      */
-    public void reach(Set<String> addresses, Set<String> ensemble) throws JvmEnded {
-        if (!bounds.hasNetwork()) {
+    public void allowAddresses(Set<String> addresses, Set<String> ensemble) throws JvmExitedException {
+        if (!limits.hasNetwork()) {
             awaitGreeting();
             try {
                 gateway.open(addresses, ensemble);
             } catch (IOException e) {
-                jvm.kill();
-                throw new JvmEnded(ending());
+                terminate(KillReason.STREAM_FAILED);
+                throw new JvmExitedException(ending());
             }
         }
     }
 
     /**
-     * As {@link #command}, for what runs no code of the learner's: a stranger's JVM that does not reply soon was tampered
-     * with, and is ended.
+     * As {@link #command}, for a command that runs none of the learner's code. A sandboxed JVM that does not reply in
+     * time has been tampered with, and is killed.
      */
-    public byte[] quickly(byte[] command) throws JvmEnded {
-        if (bounds.hasNetwork()) {
+    public byte[] commandWithTimeout(byte[] command) throws JvmExitedException {
+        if (limits.hasNetwork()) {
             return command(command);
         }
         awaitGreeting();
         CountDownLatch done = new CountDownLatch(1);
-        DaemonThreads.start("child-jvm-patience", () -> killUnless(done));
+        DaemonThreads.start("child-jvm-reply-timeout", () -> killUnless(done));
         try {
             return command(command);
         } finally {
@@ -112,8 +122,8 @@ public final class ChildJvm implements AutoCloseable {
 
     private void killUnless(CountDownLatch done) {
         try {
-            if (!done.await(LONGEST_REPLY_SECONDS, TimeUnit.SECONDS)) {
-                jvm.kill();
+            if (!done.await(REPLY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                terminate(KillReason.REPLY_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -121,29 +131,29 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /** Sends a command and waits for its reply. An interrupt of the waiting thread is kept and does not end the wait. */
-    public byte[] command(byte[] command) throws JvmEnded {
+    public byte[] command(byte[] command) throws JvmExitedException {
         awaitGreeting();
         return exchange.reply(() -> {
             try {
                 frames.write(Channel.COMMAND, command);
             } catch (IOException e) {
-                // It is ending: the wait for the reply says how.
-                jvm.kill();
+                // The JVM is ending, which the wait for the reply will report.
+                terminate(KillReason.STREAM_FAILED);
             }
         });
     }
 
-    /** Asks what runs to stop; whether it does shows in the reply. */
+    /** Asks the running command to stop. Its reply shows whether it did. */
     public void stop() {
-        attendant.cancelQuestion();
-        if (bounds.hasNetwork()) {
+        requests.cancelInput();
+        if (limits.hasNetwork()) {
             writeStop();
             return;
         }
-        // A stranger's JVM may read nothing any more, and must not hold up who would end it.
+        // A sandboxed JVM may have stopped reading, and must not block the thread that would kill it.
         Thread writing = DaemonThreads.start("child-jvm-stop", this::writeStop);
         try {
-            writing.join(STOPPING_MILLIS);
+            writing.join(STOP_WRITE_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -153,7 +163,7 @@ public final class ChildJvm implements AutoCloseable {
         try {
             frames.write(Channel.STOP, new byte[0]);
         } catch (IOException e) {
-            jvm.kill();
+            terminate(KillReason.STREAM_FAILED);
         }
     }
 
@@ -171,26 +181,30 @@ public final class ChildJvm implements AutoCloseable {
         });
     }
 
-    public void kill() {
-        allowance.withdraw();
+    /** Returns at once. The end is not counted as a failure of the launcher. */
+    public void kill(KillReason reason) {
+        enforcer.disable();
+        terminate(reason);
+    }
+
+    private void terminate(KillReason reason) {
+        log.ending(reason);
         jvm.kill();
     }
 
-    /** As {@link #kill}; returns when it is gone. */
-    public void killAndWait() throws InterruptedException {
-        allowance.withdraw();
-        jvm.kill();
+    /** As {@link #kill}, but returns when the JVM is gone. */
+    public void killAndWait(KillReason reason) throws InterruptedException {
+        kill(reason);
         jvm.end();
-        // By now no kernel would keep its connections.
+        // A kernel would have closed a dead process's connections by now.
         gateway.close();
     }
 
-    /** Freezes it; returns when it stands still or is gone. */
+    /** Returns when it is suspended or gone. */
     public void pause() throws IOException, InterruptedException {
         jvm.pause();
     }
 
-    /** Lets it go on. */
     public void resume() throws IOException, InterruptedException {
         jvm.resume();
     }
@@ -200,23 +214,24 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /** How it ended; waits for the end. */
-    public Ending ending() {
+    public JvmExit ending() {
         return exchange.ending();
     }
 
-    /** Ends it, by closing its input and if that is not enough by force. Nobody is told of this end. */
+    /** Closes its standard input, and kills it if it does not exit. The listener is not told. */
     @Override
     public void close() {
-        closeWithin(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        closeWithin(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** As {@link #close}, with time to write what it writes at its end. */
+    /** As {@link #close}, with time for the JVM to write an archive as it exits. */
     void closeWithin(long seconds) {
         closeWithin(seconds, TimeUnit.SECONDS);
     }
 
     private void closeWithin(long time, TimeUnit unit) {
         closing = true;
+        log.ending(KillReason.CLOSED);
         try {
             jvm.input().close();
             if (!jvm.awaitEnd(time, unit)) {
@@ -230,35 +245,35 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    private void awaitGreeting() throws JvmEnded {
+    private void awaitGreeting() throws JvmExitedException {
         try {
-            if (!exchange.awaitGreeting(bounds.longestStart())) {
-                throw new JvmEnded(ending());
+            if (!exchange.awaitGreeting(limits.startTimeoutSeconds())) {
+                throw new JvmExitedException(ending());
             }
         } catch (TimeoutException e) {
-            hearing.lastWords().add(Texts.of("no greeting within {0} s", bounds.longestStart()));
-            jvm.kill();
-            throw new JvmEnded(ending());
+            dispatcher.stderr().add(Texts.of("no greeting within {0} s", limits.startTimeoutSeconds()));
+            terminate(KillReason.START_TIMEOUT);
+            throw new JvmExitedException(ending());
         }
     }
 
-    private void listen() {
+    private void readFrames() {
         try {
-            hearing.frames();
+            dispatcher.readFrames();
         } finally {
             end();
         }
     }
 
-    private void leave() {
-        DaemonThreads.start("child-jvm-leaving", this::endWithinPatience);
+    private void onShutdown() {
+        DaemonThreads.start("child-jvm-shutdown", this::limitShutdown);
     }
 
-    /** A shutdown hook of the learner's may never end. Who closes the JVM has a patience of their own. */
-    private void endWithinPatience() {
+    /** A shutdown hook of the learner's may never end. {@link #close} has its own timeout. */
+    private void limitShutdown() {
         try {
-            if (!closing && !jvm.awaitEnd(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
-                jvm.kill();
+            if (!closing && !jvm.awaitEnd(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)) {
+                terminate(KillReason.SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -266,8 +281,8 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     private void end() {
-        attendant.cancelQuestion();
-        endWithinPatience();
+        requests.cancelInput();
+        limitShutdown();
         SandboxedJvm.End end = new SandboxedJvm.End(-1, Optional.empty(), true);
         try {
             end = jvm.end();
@@ -275,22 +290,23 @@ public final class ChildJvm implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         gateway.close();
-        Optional<ResourceLimit> reached = allowance.reached().or(end::limit);
-        reached.ifPresent(ground::noted);
-        boolean taken = !end.seen() && reached.isEmpty();
-        Ending ending = new Ending(
+        Optional<ResourceLimit> reached = enforcer.reached().or(end::limit);
+        reached.ifPresent(launcher::limitReached);
+        boolean killedExternally = !end.seen() && reached.isEmpty();
+        JvmExit ending = new JvmExit(
                 end.status(),
                 exchange.hasGreeted(),
-                hearing.isLeaving(),
-                hearing.lastWords().toString(),
+                dispatcher.isShuttingDown(),
+                dispatcher.stderr().toString(),
                 reached,
-                taken);
-        if (!closing && !ending.orderly() && !ending.lastWords().isBlank()) {
+                killedExternally);
+        log.ended(ending.inWords());
+        if (!closing && !ending.orderly() && !ending.stderr().isBlank()) {
             LoggerFactory.getLogger(ChildJvm.class)
-                    .error("A child JVM ended with status {}:\n{}", end.status(), ending.lastWords());
+                    .error("A child JVM ended with status {}:\n{}", end.status(), ending.stderr());
         }
-        if ((taken || !ending.started()) && !closing && !allowance.isWithdrawn()) {
-            ground.failed(ending.inWords());
+        if ((killedExternally || !ending.started()) && !closing && !enforcer.isDisabled()) {
+            launcher.failed(ending.inWords());
         }
         if (!exchange.end(ending) && !closing) {
             listener.ended(ending);

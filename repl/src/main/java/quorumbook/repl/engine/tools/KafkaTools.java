@@ -16,22 +16,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.agent.Answer;
-import quorumbook.agent.Message;
-import quorumbook.agent.Op;
-import quorumbook.agent.Reported;
-import quorumbook.agent.Text;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.Wire;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.jvm.ChildJvm;
-import quorumbook.repl.engine.jvm.Ending;
-import quorumbook.repl.engine.jvm.Ground;
-import quorumbook.repl.engine.jvm.JvmEnded;
-import quorumbook.repl.engine.jvm.Launch;
-import quorumbook.repl.engine.jvm.Listener;
-import quorumbook.repl.engine.jvm.Rehearsal;
+import quorumbook.repl.engine.jvm.ClassDataArchive;
+import quorumbook.repl.engine.jvm.JvmExit;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.jvm.JvmListener;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
 import quorumbook.repl.input.ShellCommand;
 
 /**
@@ -44,7 +44,7 @@ public final class KafkaTools implements AutoCloseable {
     private static final int INTERRUPTED = 130;
     private static final int NOT_FOUND = 127;
 
-    private final Supplier<Launch> launch;
+    private final Supplier<JvmSpec> spec;
     private final WarmTools warm;
     private final Output output;
     private final ScheduledExecutorService clock = DaemonThreads.scheduler("kafka-tools-clock", 1);
@@ -59,8 +59,8 @@ public final class KafkaTools implements AutoCloseable {
     /** Whether something of a tool that has returned may still run in the JVM, and write to another's cluster. */
     private volatile boolean leftovers;
 
-    private KafkaTools(Supplier<Launch> launch, WarmTools warm, Output output) {
-        this.launch = launch;
+    private KafkaTools(Supplier<JvmSpec> spec, WarmTools warm, Output output) {
+        this.spec = spec;
         this.warm = warm;
         this.output = output;
     }
@@ -83,12 +83,12 @@ public final class KafkaTools implements AutoCloseable {
      */
     public static KafkaTools open(
             Supplier<List<Path>> classPath, Optional<Path> archive, WarmTools warm, Output output) {
-        return new KafkaTools(() -> launch(classPath.get(), archive), warm, output);
+        return new KafkaTools(() -> spec(classPath.get(), archive), warm, output);
     }
 
     /** As above, with the tools' JVM started there: files and addresses that a stranger names are then that place's own. */
-    public static KafkaTools open(Supplier<List<Path>> classPath, Ground ground, Output output) {
-        return new KafkaTools(() -> launch(classPath.get(), Optional.empty()).on(ground), WarmTools.none(), output);
+    public static KafkaTools open(Supplier<List<Path>> classPath, JvmLauncher launcher, Output output) {
+        return new KafkaTools(() -> spec(classPath.get(), Optional.empty()).on(launcher), WarmTools.none(), output);
     }
 
     /** Makes that archive and tells whether it is there; for a thread that has a few seconds. */
@@ -104,22 +104,22 @@ public final class KafkaTools implements AutoCloseable {
                     .map(Words::ofShell)
                     .map(words -> command(KafkaTool.named(words.get(0)).orElseThrow(), words.subList(1, words.size())))
                     .toList();
-            return Rehearsal.of(launch(classPath, Optional.empty()), archive, commands);
+            return ClassDataArchive.write(spec(classPath, Optional.empty()), archive, commands);
         } finally {
             Files.delete(impatience);
         }
     }
 
-    private static Launch launch(List<Path> classPath, Optional<Path> archive) {
+    private static JvmSpec spec(List<Path> classPath, Optional<Path> archive) {
         List<String> options = List.of(
                 "-Dlog4j2.configurationFile=classpath:quorumbook/agent/tools-log4j2.properties",
                 "-Dlog4j2.disableJmx=true");
-        return new Launch(Launch.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
+        return new JvmSpec(JvmSpec.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
     }
 
     /** The same tools in another JVM, so that one of them can run beside these. */
     public KafkaTools inAnotherJvm(Output other) {
-        return new KafkaTools(launch, WarmTools.none(), other);
+        return new KafkaTools(spec, WarmTools.none(), other);
     }
 
     /** The brokers that tools are pointed at from now on; empty where there are none. */
@@ -194,7 +194,7 @@ public final class KafkaTools implements AutoCloseable {
             complain(errors.end());
             if (stopped) {
                 // A stopped tool may leave its client running, which would go on sending and logging.
-                jvm.map(ToolsJvm::jvm).ifPresent(ChildJvm::kill);
+                jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.STOP_INCOMPLETE));
                 jvm = Optional.empty();
             }
         }
@@ -239,7 +239,7 @@ public final class KafkaTools implements AutoCloseable {
         clock.shutdownNow();
         if (running) {
             leftovers = true;
-            jvm.map(ToolsJvm::jvm).ifPresent(ChildJvm::kill);
+            jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.CLOSED));
         }
         if (leftovers) {
             jvm.map(ToolsJvm::jvm).ifPresent(ChildJvm::close);
@@ -250,13 +250,13 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     private int run(KafkaTool tool, List<String> arguments) {
-        try (DataInputStream in = Message.open(reaching().command(command(tool, arguments)))) {
-            if (Answer.read(in) == Answer.EXIT) {
+        try (DataInputStream in = Payload.open(reaching().command(command(tool, arguments)))) {
+            if (ReplyType.read(in) == ReplyType.EXIT) {
                 return in.readInt();
             }
-            output.err(Texts.of("{0} could not be run: {1}\n", tool.name(), Text.read(in)));
+            output.err(Texts.of("{0} could not be run: {1}\n", tool.name(), Wire.readText(in)));
             return 1;
-        } catch (JvmEnded e) {
+        } catch (JvmExitedException e) {
             return ended(tool, e.ending());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -269,9 +269,9 @@ public final class KafkaTools implements AutoCloseable {
         }
     }
 
-    private ChildJvm reaching() throws JvmEnded {
+    private ChildJvm reaching() throws JvmExitedException {
         ChildJvm child = ready();
-        child.reach(
+        child.allowAddresses(
                 Arrays.stream(brokers.split(","))
                         .filter(address -> !address.isEmpty())
                         .collect(Collectors.toUnmodifiableSet()),
@@ -280,16 +280,13 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     private static byte[] command(KafkaTool tool, List<String> arguments) {
-        return Message.of(Op.RUN, out -> {
-            Text.write(out, tool.mainClass());
-            out.writeInt(arguments.size());
-            for (String argument : arguments) {
-                Text.write(out, argument);
-            }
+        return Payload.of(CommandType.RUN, out -> {
+            Wire.writeText(out, tool.mainClass());
+            Wire.writeList(out, arguments, Wire::writeText);
         });
     }
 
-    private int ended(KafkaTool tool, Ending ending) {
+    private int ended(KafkaTool tool, JvmExit ending) {
         if (ending.orderly()) {
             return ending.status();
         }
@@ -303,17 +300,17 @@ public final class KafkaTools implements AutoCloseable {
 
     private synchronized ChildJvm ready() {
         if (jvm.filter(each -> each.jvm().isAlive()).isEmpty()) {
-            Hearing hearing = new Hearing();
+            ToolListener listener = new ToolListener();
             jvm = Optional.of(warm.take()
-                    .map(each -> each.heardBy(hearing))
-                    .orElseGet(() -> ToolsJvm.start(launch.get(), hearing)));
+                    .map(each -> each.heardBy(listener))
+                    .orElseGet(() -> ToolsJvm.start(spec.get(), listener)));
         }
         return jvm.orElseThrow().jvm();
     }
 
     private void killIfRunning(ChildJvm child) {
         if (running && stopped) {
-            child.kill();
+            child.kill(KillReason.STOP_INCOMPLETE);
         }
     }
 
@@ -328,7 +325,7 @@ public final class KafkaTools implements AutoCloseable {
         return NOT_FOUND;
     }
 
-    private final class Hearing implements Listener {
+    private final class ToolListener implements JvmListener {
         @Override
         public void out(String text) {
             if (running) {
@@ -351,14 +348,6 @@ public final class KafkaTools implements AutoCloseable {
         @Override
         public void event(String sentence) {
             output.event(sentence);
-        }
-
-        @Override
-        public void report(Reported reported) {}
-
-        @Override
-        public void ended(Ending ending) {
-            // Between two tools: the next one starts another.
         }
     }
 }

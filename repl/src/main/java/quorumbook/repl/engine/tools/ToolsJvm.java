@@ -3,26 +3,25 @@ package quorumbook.repl.engine.tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import quorumbook.agent.Reported;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.jvm.ChildJvm;
-import quorumbook.repl.engine.jvm.Ending;
-import quorumbook.repl.engine.jvm.Launch;
-import quorumbook.repl.engine.jvm.Listener;
+import quorumbook.repl.engine.jvm.JvmListener;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.LifecycleLog;
 
 /** A JVM for Kafka's tools, and whoever speaks to it now: it may outlive them. */
-final class ToolsJvm implements Listener {
-    private volatile Listener listener;
+final class ToolsJvm implements JvmListener {
+    private volatile JvmListener listener;
     private volatile Optional<ChildJvm> started = Optional.empty();
 
-    private ToolsJvm(Listener listener) {
+    private ToolsJvm(JvmListener listener) {
         this.listener = listener;
     }
 
-    static ToolsJvm start(Launch launch, Listener listener) {
+    static ToolsJvm start(JvmSpec spec, JvmListener listener) {
         ToolsJvm made = new ToolsJvm(listener);
         try {
-            made.started = Optional.of(ChildJvm.start(launch, made));
+            made.started = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.TOOLS, made));
             return made;
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("cannot start the JVM of Kafka's tools: {0}", e.getMessage()), e);
@@ -30,7 +29,7 @@ final class ToolsJvm implements Listener {
     }
 
     /** From now on that one hears what it says. */
-    ToolsJvm heardBy(Listener next) {
+    ToolsJvm heardBy(JvmListener next) {
         listener = next;
         return this;
     }
@@ -57,15 +56,5 @@ final class ToolsJvm implements Listener {
     @Override
     public void event(String sentence) {
         listener.event(sentence);
-    }
-
-    @Override
-    public void report(Reported reported) {
-        listener.report(reported);
-    }
-
-    @Override
-    public void ended(Ending ending) {
-        listener.ended(ending);
     }
 }

@@ -12,7 +12,7 @@ import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
-import quorumbook.repl.engine.Evaluation;
+import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.SolutionFiles;

@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.launch.LifecycleLog;
+import quorumbook.repl.engine.launch.ProcessLauncher;
 
 class ChildJvmTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final ProcessGround ground = new ProcessGround();
+    private final ProcessLauncher launcher = new ProcessLauncher();
 
     /** As a machine does that is short of memory. */
     @Test
@@ -21,23 +25,23 @@ class ChildJvmTest {
                     .isTrue();
 
             assertThat(jvm.ending().started()).isTrue();
-            assertThat(ground.trouble()).contains("was killed from outside (SIGKILL)");
+            assertThat(launcher.trouble()).contains("was killed from outside (SIGKILL)");
         }
     }
 
     @Test
     void oneThatWeKillIsNone() throws Exception {
         try (ChildJvm jvm = running()) {
-            jvm.kill();
+            jvm.kill(KillReason.CLOSED);
 
             assertThat(jvm.ending().killed()).isTrue();
-            assertThat(ground.trouble()).isEmpty();
+            assertThat(launcher.trouble()).isEmpty();
         }
     }
 
     private ChildJvm running() throws Exception {
-        Launch launch = new Launch(Launch.ownJavaHome(), List.of(), 32, Optional.empty(), List.of(), ground);
-        ChildJvm jvm = ChildJvm.start(launch, new Rehearsal.Deaf());
+        JvmSpec spec = new JvmSpec(JvmSpec.ownJavaHome(), List.of(), 32, Optional.empty(), List.of(), launcher);
+        ChildJvm jvm = ChildJvm.start(spec, LifecycleLog.Purpose.SNIPPETS, new JvmListener() {});
         assertThat(Eventually.holds(PATIENCE, jvm::isUp)).isTrue();
         return jvm;
     }

@@ -1,0 +1,5 @@
+package quorumbook.agent.broken;
+
+import quorumbook.repl.engine.Output;
+
+record AgentKnowsWorkbook(Output used) {}

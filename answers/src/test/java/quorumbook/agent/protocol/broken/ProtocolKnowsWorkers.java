@@ -1,0 +1,5 @@
+package quorumbook.agent.protocol.broken;
+
+import quorumbook.agent.worker.Workers;
+
+record ProtocolKnowsWorkers(Workers used) {}

@@ -1,0 +1,84 @@
+package quorumbook.agent.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.protocol.ClientActivity.ClientType;
+import quorumbook.agent.protocol.ClientActivity.Origin;
+import quorumbook.agent.protocol.ClientActivity.Setting;
+import quorumbook.agent.worker.ClientTrace;
+import quorumbook.agent.worker.LearnerFrames;
+
+/**
+ * Notes the effective settings of a Kafka client from the list that its constructor logs. That list has only the settings that Kafka
+ * defines, after it has adjusted them to each other.
+ */
+public final class KafkaSettings {
+    private static final Pattern LINE = Pattern.compile("^\t([a-z0-9.]+) = (.*)$", Pattern.MULTILINE);
+
+    /** Kafka hides passwords itself, but a URL or a path among these could hold a secret too. */
+    private static final Pattern SECURITY = Pattern.compile("(ssl|sasl|config\\.providers).*");
+
+    private static final Pattern GENERATED_ID = Pattern.compile("(producer|consumer|adminclient)-.*");
+
+    private static final ThreadLocal<Set<String>> IMPOSED = ThreadLocal.withInitial(Set::of);
+
+    private KafkaSettings() {}
+
+    /** Creates a client, in which the lab has chosen the settings with those names. */
+    public static <T> T imposing(Set<String> names, Supplier<T> constructor) {
+        IMPOSED.set(names);
+        try {
+            return constructor.get();
+        } finally {
+            IMPOSED.remove();
+        }
+    }
+
+    static void logged(String message) {
+        switch (message.substring(0, Math.max(0, message.indexOf(" values: ")))) {
+            case "ProducerConfig" -> note(ClientType.PRODUCER, ProducerConfig.configDef(), message);
+            case "ConsumerConfig" -> note(ClientType.CONSUMER, ConsumerConfig.configDef(), message);
+            case "ShareConsumerConfig" -> note(ClientType.SHARE_CONSUMER, ConsumerConfig.configDef(), message);
+            case "AdminClientConfig" -> note(ClientType.ADMIN, AdminClientConfig.configDef(), message);
+            default -> {}
+        }
+    }
+
+    private static void note(ClientType type, ConfigDef definition, String message) {
+        ClientTrace.current()
+                .created(new ClientActivity.Config(
+                        System.nanoTime(), type, parse(message, definition), LearnerFrames.callers()));
+    }
+
+    static List<Setting> parse(String message, ConfigDef definition) {
+        List<Setting> settings = new ArrayList<>();
+        Map<String, ConfigDef.ConfigKey> keys = new HashMap<>(definition.configKeys());
+        for (Matcher line = LINE.matcher(message); line.find(); ) {
+            String name = line.group(1);
+            String value = name.equals("acks") && line.group(2).equals("-1") ? "all" : line.group(2);
+            ConfigDef.ConfigKey key = keys.remove(name);
+            if (key != null
+                    && key.type != ConfigDef.Type.PASSWORD
+                    && !SECURITY.matcher(name).matches()
+                    && !(name.equals("client.id") && GENERATED_ID.matcher(value).matches())) {
+                Origin chosen = IMPOSED.get().contains(name) ? Origin.LAB : Origin.PROGRAM;
+                settings.add(new Setting(
+                        name,
+                        value,
+                        value.equalsIgnoreCase(String.valueOf(key.defaultValue)) ? Origin.DEFAULT : chosen));
+            }
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,104 @@
+package quorumbook.agent.client;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.IMarkerFactory;
+import org.slf4j.Logger;
+import org.slf4j.helpers.BasicMDCAdapter;
+import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.spi.MDCAdapter;
+import org.slf4j.spi.SLF4JServiceProvider;
+import quorumbook.agent.worker.LearnerFrames;
+
+/**
+ * The slf4j provider of the learner's JVM. The system property {@code slf4j.provider} names it.
+ *
+ * <p>If the learner's own libraries have a backend such as Logback, all code but the clients gets that one: Spring Boot and many
+ * programs cast slf4j's objects to its classes. The clients always get our loggers, which {@link AgentLogger} explains.
+ */
+public final class Slf4jProvider implements SLF4JServiceProvider {
+    private static final List<String> CLIENTS =
+            List.of("org.apache.kafka.", "org.apache.zookeeper.", "org.apache.curator.", "io.netty.");
+
+    /** It is on the workbook's own class path, with settings that turn it off. */
+    private static final String OF_THE_WORKBOOK = "org.slf4j.simple.SimpleServiceProvider";
+
+    private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
+    private final IMarkerFactory markers = new BasicMarkerFactory();
+    private final MDCAdapter mdc = new BasicMDCAdapter();
+    private final Optional<SLF4JServiceProvider> backend = startBackend();
+    private final Optional<ILoggerFactory> backendFactory =
+            backend.map(SLF4JServiceProvider::getLoggerFactory).or(Slf4jProvider::factoryForSlf4j1);
+
+    /** For slf4j. */
+    public Slf4jProvider() {}
+
+    private static Optional<SLF4JServiceProvider> startBackend() {
+        Optional<SLF4JServiceProvider> found =
+                ServiceLoader.load(SLF4JServiceProvider.class, ClassLoader.getSystemClassLoader()).stream()
+                        .filter(provider -> !provider.type().getName().equals(OF_THE_WORKBOOK))
+                        .findFirst()
+                        .map(ServiceLoader.Provider::get);
+        found.ifPresent(SLF4JServiceProvider::initialize);
+        return found;
+    }
+
+    /** Logback 1.2 and other backends of that age are not service providers. */
+    private static Optional<ILoggerFactory> factoryForSlf4j1() {
+        try {
+            Class<?> binder = Class.forName("org.slf4j.impl.StaticLoggerBinder");
+            Object singleton = binder.getMethod("getSingleton").invoke(null);
+            return Optional.of((ILoggerFactory)
+                            binder.getMethod("getLoggerFactory").invoke(singleton))
+                    .filter(factory -> !factory.getClass().getSimpleName().equals("SimpleLoggerFactory"));
+        } catch (ReflectiveOperationException | LinkageError e) {
+            // There is none, or it does not work with slf4j 2.
+            return Optional.empty();
+        }
+    }
+
+    /** slf4j calls this for each logger that it is asked for. */
+    @Override
+    public ILoggerFactory getLoggerFactory() {
+        return backendFactory.filter(any -> !isAskedByAClient()).orElse(this::ourLogger);
+    }
+
+    private static boolean isAskedByAClient() {
+        return LearnerFrames.callerOfSlf4j()
+                .filter(caller -> !LearnerFrames.isOwn(caller))
+                .filter(caller -> CLIENTS.stream().anyMatch(caller.getClassName()::startsWith))
+                .isPresent();
+    }
+
+    private Logger ourLogger(String name) {
+        // The learner's class may be in a library's package, or borrow the name of a library's class for its logger.
+        return AgentLogger.isLibraryName(name)
+                        && LearnerFrames.callerOfSlf4j()
+                                .filter(LearnerFrames::isOwn)
+                                .isEmpty()
+                ? loggers.computeIfAbsent(name, AgentLogger::ofLibrary)
+                : AgentLogger.ofLearner(name);
+    }
+
+    @Override
+    public IMarkerFactory getMarkerFactory() {
+        return markers;
+    }
+
+    @Override
+    public MDCAdapter getMDCAdapter() {
+        return backend.map(SLF4JServiceProvider::getMDCAdapter).orElse(mdc);
+    }
+
+    @Override
+    public String getRequestedApiVersion() {
+        return "2.0.99";
+    }
+
+    @Override
+    public void initialize() {}
+}

@@ -1,0 +1,10 @@
+/**
+ * Sees each ZooKeeper or Kafka client being created, through what the client logs. It refuses addresses outside the
+ * lab, and records the settings. The entry is {@link quorumbook.agent.client.Slf4jProvider}.
+ *
+ * <p>Runs in an agent JVM, on whichever thread logs. It holds nothing that must be closed.
+ */
+@NullMarked
+package quorumbook.agent.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package quorumbook.agent.instrument;
+
+import java.lang.management.RuntimeMXBean;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+
+/** Replacements for methods of the JDK that would behave differently in a sandbox. The learner's classes call these instead. */
+public final class PortableCalls {
+    /** The system property with the process id of a sandboxed JVM. Its real one is always 1, so workers would share it. */
+    public static final String PID = "quorumbook.agent.pid";
+
+    private PortableCalls() {}
+
+    public static long pid(ProcessHandle process) {
+        return process.equals(ProcessHandle.current()) ? Long.getLong(PID, process.pid()) : process.pid();
+    }
+
+    public static long getPid(RuntimeMXBean runtime) {
+        return Long.getLong(PID, runtime.getPid());
+    }
+
+    /** The name is {@code pid@host}. */
+    public static String getName(RuntimeMXBean runtime) {
+        return runtime.getName().replaceFirst("^\\d+", Long.toString(getPid(runtime)));
+    }
+
+    /** The default algorithm is in the module {@code jdk.random}, which a JRE may lack. */
+    public static RandomGenerator getDefault() {
+        return new Random();
+    }
+}

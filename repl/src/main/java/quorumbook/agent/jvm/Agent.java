@@ -1,0 +1,169 @@
+package quorumbook.agent.jvm;
+
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.Frame;
+import quorumbook.agent.protocol.FrameInput;
+import quorumbook.agent.protocol.FrameOutput;
+import quorumbook.agent.protocol.Notice;
+import quorumbook.agent.stdio.StandardInput;
+import quorumbook.agent.stdio.StandardOutput;
+import quorumbook.agent.thread.Daemons;
+import quorumbook.agent.tunnel.TunnelListener;
+import quorumbook.agent.worker.ReportSender;
+import quorumbook.agent.worker.WorkerLogs;
+
+/** The main class of an agent JVM. It reads frames until its standard input ends, and then halts. */
+public final class Agent {
+    /** The exit status of a JVM in which the agent itself ran out of memory. */
+    public static final int OUT_OF_MEMORY = 77;
+
+    /** System property of a JVM that is started to write a class-data archive when it ends. */
+    public static final String TRAINING = "quorumbook.agent.training";
+
+    private static final long FINAL_OUTPUT_MILLIS = 1000;
+
+    private final FrameInput in = new FrameInput(new FileInputStream(FileDescriptor.in));
+    private final FrameOutput out = new FrameOutput(new FileOutputStream(FileDescriptor.out));
+    private final StandardOutput stdout = new StandardOutput(out);
+    private final StandardInput stdin = new StandardInput(out);
+    private final ThreadUsage threads = new ThreadUsage(() -> send(Channel.THREADS, new byte[0]));
+    private final CommandHandler commands = new CommandHandler(Optional.empty(), stdin, this::drain);
+    private final BlockingQueue<byte[]> pending = new LinkedBlockingQueue<>();
+    private Optional<TunnelListener> tunnel = Optional.empty();
+
+    private Agent() {}
+
+    public static void main(String[] arguments) throws IOException {
+        ignoreTerminalInterrupts();
+        new Agent().serve();
+    }
+
+    private void serve() throws IOException {
+        // This comes before any of the learner's code, whose output must travel in frames.
+        System.setOut(stdout.stream(Channel.OUT));
+        System.setErr(stdout.stream(Channel.ERR));
+        System.setIn(stdin);
+        stdout.start();
+        Notice.sendTo(notice -> send(Channel.EVENT, notice.getBytes(StandardCharsets.UTF_8)));
+        WorkerLogs.sendTo(batch -> send(Channel.LOG, batch));
+        ReportSender.sendTo(report -> {
+            // A trial may kill the JVM inside this report.
+            WorkerLogs.push();
+            send(Channel.REPORT, report);
+        });
+        InstanceCommands.sendResultsTo(result -> send(Channel.RESULT, result.bytes()));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "quorumbook-leave"));
+        Daemons.start("quorumbook-commands", this::performAll);
+        out.greet();
+        Daemons.start("quorumbook-thread-usage", threads::sampleUntilExceeded);
+        try {
+            readFrames();
+        } catch (OutOfMemoryError e) {
+            Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        } finally {
+            if (Boolean.getBoolean(TRAINING)) {
+                // A JVM that is halted writes no archive.
+                Runtime.getRuntime().exit(0);
+            }
+            // The workbook is gone; the learner's threads and hooks must not keep this JVM.
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private void readFrames() throws IOException {
+        int received = 0;
+        Optional<Frame> next = in.read();
+        while (next.isPresent()) {
+            Frame frame = next.get();
+            switch (frame.channel()) {
+                case COMMAND -> {
+                    received++;
+                    pending.add(frame.payload());
+                }
+                case INPUT -> stdin.arrived(frame.payload());
+                case STOP -> commands.stop(received);
+                case REPORT_ACK -> ReportSender.acknowledged(frame.payload());
+                case LOG -> WorkerLogs.send(ByteBuffer.wrap(frame.payload()).getInt());
+                case TUNNEL -> tunnel().receive(frame.payload());
+                default -> throw new IOException("not for an agent: " + frame.channel());
+            }
+            next = in.read();
+        }
+    }
+
+    /** Created on first use, because only a sandboxed JVM needs it. */
+    private TunnelListener tunnel() {
+        if (tunnel.isEmpty()) {
+            tunnel = Optional.of(new TunnelListener(out));
+        }
+        return tunnel.get();
+    }
+
+    private void performAll() {
+        try {
+            while (true) {
+                byte[] reply = commands.perform(pending.take());
+                threads.sample();
+                out.write(Channel.REPLY, reply);
+            }
+        } catch (OutOfMemoryError e) {
+            Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        } catch (IOException | InterruptedException e) {
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private void send(Channel channel, byte[] payload) {
+        try {
+            out.write(channel, payload);
+        } catch (IOException e) {
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    /** What was printed before a reply is sent before it. */
+    private void drain() {
+        try {
+            System.out.flush();
+            System.err.flush();
+            WorkerLogs.push();
+            stdout.drain(Long.MAX_VALUE / 2_000_000);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void onShutdown() {
+        try {
+            stdout.drain(FINAL_OUTPUT_MILLIS);
+            WorkerLogs.sendAll();
+            out.write(Channel.SHUTDOWN, new byte[0]);
+        } catch (IOException | InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ctrl-C in a terminal signals the whole process group. The workbook decides what it stops here. */
+    private static void ignoreTerminalInterrupts() {
+        try {
+            // By reflection: javac's warning about sun.misc cannot be suppressed.
+            Class<?> signal = Class.forName("sun.misc.Signal");
+            Class<?> handler = Class.forName("sun.misc.SignalHandler");
+            Object ignore = handler.getField("SIG_IGN").get(null);
+            signal.getMethod("handle", signal, handler)
+                    .invoke(null, signal.getConstructor(String.class).newInstance("INT"), ignore);
+        } catch (ReflectiveOperationException | IllegalArgumentException e) {
+            // A JVM without signals of that name gets none.
+            return;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package quorumbook.agent.jvm;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import quorumbook.agent.Given;
+import quorumbook.agent.client.AddressGuard;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Environment;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.agent.snippet.SnippetRunner;
+import quorumbook.agent.stdio.StandardInput;
+import quorumbook.agent.thread.StoppableTask;
+import quorumbook.agent.tools.ToolRunner;
+import quorumbook.agent.worker.WorkerInstance;
+import quorumbook.agent.worker.WorkerLogs;
+import quorumbook.agent.worker.Workers;
+
+/** Decodes each command and passes it to the package that executes it, one command at a time. */
+final class CommandHandler {
+    private final SnippetRunner snippets;
+    private final StandardInput stdin;
+    private final Runnable onTaskEnded;
+
+    private volatile Optional<StoppableTask> running = Optional.empty();
+    // Incremented by the thread that executes commands, and read by the thread that reads frames.
+    private final AtomicInteger number = new AtomicInteger();
+    private volatile int stopped;
+    private boolean guardsSockets;
+
+    CommandHandler(Optional<WorkerInstance> instance, StandardInput stdin, Runnable onTaskEnded) {
+        this.snippets = new SnippetRunner(instance);
+        this.stdin = stdin;
+        this.onTaskEnded = onTaskEnded;
+    }
+
+    /** Stops the command with that number, now or when it starts: it may still be in the queue. */
+    void stop(int latest) {
+        stopped = latest;
+        if (number.get() == latest) {
+            running.ifPresent(StoppableTask::stop);
+        }
+    }
+
+    /** Commands are numbered from 1 in the order of their arrival. */
+    byte[] perform(byte[] command) throws InterruptedException {
+        number.incrementAndGet();
+        try (DataInputStream in = Payload.open(command)) {
+            CommandType op = CommandType.values()[in.readByte()];
+            return switch (op) {
+                case LOAD -> snippets.load(Wire.readClasses(in));
+                case LOAD_SOURCES -> snippets.loadSources(Wire.readClasses(in));
+                case INVOKE -> perform(snippets.snippet(Wire.readText(in), Wire.readText(in)));
+                case INVOKE_PROGRAM -> perform(snippets.program(Wire.readText(in), Wire.readText(in)));
+                case VALUE -> perform(snippets.value(Wire.readText(in), Wire.readText(in)));
+                case RUN -> perform(ToolRunner.task(Wire.readText(in), Wire.readList(in, Wire::readText), stdin));
+                case CONNECT -> connect(in);
+                case SESSION -> Payload.of(ReplyType.VALUE, Long.toString(Given.session()));
+                case OPEN_INSTANCE -> {
+                    guardSockets();
+                    yield InstanceCommands.open(in, stdin);
+                }
+                case OPEN_LOG -> WorkerLogs.openForJvm();
+                case CALL_INSTANCE -> InstanceCommands.call(in);
+                case STOP_INSTANCE -> InstanceCommands.stop(in);
+                case CLOSE -> {
+                    Given.close();
+                    yield Payload.done();
+                }
+            };
+        } catch (IOException | ReflectiveOperationException | LinkageError | OutOfMemoryError e) {
+            return Payload.broken(e);
+        }
+    }
+
+    private byte[] perform(StoppableTask task) throws InterruptedException {
+        running = Optional.of(task);
+        if (stopped == number.get()) {
+            task.stop();
+        }
+        try {
+            return task.run(snippets.loader());
+        } finally {
+            running = Optional.empty();
+            onTaskEnded.run();
+        }
+    }
+
+    private byte[] connect(DataInputStream in) throws IOException {
+        Environment environment = Environment.read(in);
+        guardSockets();
+        Given.close();
+        Workers.setJvmEnvironment(environment);
+        return Payload.done();
+    }
+
+    private void guardSockets() {
+        if (!guardsSockets) {
+            guardsSockets = true;
+            AddressGuard.guardSockets();
+        }
+    }
+}

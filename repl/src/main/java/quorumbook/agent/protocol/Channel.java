@@ -1,0 +1,35 @@
+package quorumbook.agent.protocol;
+
+/** What a frame carries; the first byte of each frame is the ordinal. */
+public enum Channel {
+    /** To the agent: a {@link CommandType} with its operands. One at a time, each answered by one {@link #REPLY}. */
+    COMMAND,
+    /** To the agent: a line of standard input. An empty payload is the end of input. */
+    INPUT,
+    /** To the agent: stop what runs now. */
+    STOP,
+    /** To the agent: the report with that number has been handled. */
+    REPORT_ACK,
+    /** From the agent: a {@link ReplyType} with its details. */
+    REPLY,
+    /** From the agent: bytes printed on standard output. */
+    OUT,
+    /** From the agent: bytes printed on standard error. */
+    ERR,
+    /** From the agent: a read of standard input is waiting for a line. */
+    INPUT_REQUEST,
+    /** From the agent: a {@link Notice} of something that happened by itself. */
+    EVENT,
+    /** From the agent: a {@link ReportMessage}, whose sender waits for {@link #REPORT_ACK}. */
+    REPORT,
+    /** From the agent: the JVM's shutdown hooks are running. */
+    SHUTDOWN,
+    /** Both ways: a {@code TunnelPacket}, which carries the connections of a JVM that has no network. */
+    TUNNEL,
+    /** From the agent: an {@link InstanceResult}. */
+    RESULT,
+    /** To the agent: the id of the instance whose log is wanted, or 0. From the agent: a {@link LogBatch}. */
+    LOG,
+    /** From the agent: the JVM needs more threads than a sandbox allows. No payload. */
+    THREADS
+}

@@ -1,0 +1,186 @@
+package quorumbook.agent.protocol;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a worker has done with its Kafka clients since its last batch, and where its threads are. The limits apply on both sides,
+ * since the sender may be untrusted.
+ *
+ * @param calls those that have begun or changed
+ * @param threads empty unless the batch was fetched
+ */
+public record ClientActivity(List<Config> configs, List<Call> calls, List<ThreadSample> threads) {
+    public static final int MAX_CONFIGS = 32;
+    public static final int MAX_CALLS = 2_000;
+    public static final int MAX_RECORDS = 40;
+    public static final int MAX_THREADS = 8;
+    public static final int MAX_FRAMES = 3;
+    public static final int MAX_VALUE = 60;
+    private static final int MAX_SETTINGS = 120;
+    private static final int MAX_TEXT = 200;
+
+    /** As in {@code ClientSettings.Type}, which the agent's class path lacks. */
+    public enum ClientType {
+        PRODUCER,
+        CONSUMER,
+        SHARE_CONSUMER,
+        ADMIN
+    }
+
+    /** As in {@code ClientSettings.Origin}. */
+    public enum Origin {
+        DEFAULT,
+        PROGRAM,
+        LAB
+    }
+
+    /** As in {@code ClientCall.State}. */
+    public enum State {
+        PENDING,
+        OK,
+        FAILED
+    }
+
+    public record Setting(String name, String value, Origin origin) {}
+
+    public record Config(long nanos, ClientType type, List<Setting> settings, List<StackTraceElement> callers) {}
+
+    /** A record that was sent or received. The partition and the offset are -1 while they are not known. */
+    public record Item(String topic, int partition, long offset, String value) {}
+
+    /** @param times how often it was made in a row; {@code ended} belongs to the last of them */
+    public record Call(
+            int id,
+            long began,
+            long ended,
+            int times,
+            String operation,
+            String details,
+            State state,
+            String result,
+            List<Item> records,
+            List<StackTraceElement> callers) {}
+
+    /** @param method the library's method that the learner's innermost frame has called; empty if there is none */
+    public record ThreadSample(String method, List<StackTraceElement> frames) {}
+
+    public boolean isEmpty() {
+        return configs.isEmpty() && calls.isEmpty();
+    }
+
+    public static String cut(String text, int length) {
+        return text.length() > length ? text.substring(0, length) + "…" : text;
+    }
+
+    void write(DataOutput out) throws IOException {
+        Wire.writeList(out, configs, ClientActivity::writeConfig);
+        Wire.writeList(out, calls, ClientActivity::writeCall);
+        Wire.writeList(out, threads, (same, thread) -> {
+            writeText(out, thread.method);
+            writeFrames(out, thread.frames);
+        });
+    }
+
+    static ClientActivity read(DataInput in) throws IOException {
+        return new ClientActivity(
+                readAll(in, MAX_CONFIGS, ClientActivity::readConfig),
+                readAll(in, MAX_CALLS, ClientActivity::readCall),
+                readAll(in, MAX_THREADS, same -> new ThreadSample(readText(in), readFrames(in))));
+    }
+
+    private static void writeConfig(DataOutput out, Config config) throws IOException {
+        out.writeLong(config.nanos);
+        out.writeByte(config.type.ordinal());
+        Wire.writeList(out, config.settings, (same, setting) -> {
+            writeText(out, setting.name);
+            writeText(out, setting.value);
+            out.writeByte(setting.origin.ordinal());
+        });
+        writeFrames(out, config.callers);
+    }
+
+    private static Config readConfig(DataInput in) throws IOException {
+        return new Config(
+                in.readLong(),
+                readOneOf(in, ClientType.values()),
+                readAll(
+                        in,
+                        MAX_SETTINGS,
+                        same -> new Setting(readText(in), readText(in), readOneOf(in, Origin.values()))),
+                readFrames(in));
+    }
+
+    private static void writeCall(DataOutput out, Call call) throws IOException {
+        out.writeInt(call.id);
+        out.writeLong(call.began);
+        out.writeLong(call.ended);
+        out.writeInt(call.times);
+        writeText(out, call.operation);
+        writeText(out, call.details);
+        out.writeByte(call.state.ordinal());
+        writeText(out, call.result);
+        Wire.writeList(out, call.records, (same, item) -> {
+            writeText(out, item.topic);
+            out.writeInt(item.partition);
+            out.writeLong(item.offset);
+            writeText(out, item.value);
+        });
+        writeFrames(out, call.callers);
+    }
+
+    private static Call readCall(DataInput in) throws IOException {
+        return new Call(
+                in.readInt(),
+                in.readLong(),
+                in.readLong(),
+                in.readInt(),
+                readText(in),
+                readText(in),
+                readOneOf(in, State.values()),
+                readText(in),
+                readAll(
+                        in,
+                        MAX_RECORDS,
+                        same -> new Item(readText(in), in.readInt(), in.readLong(), cut(readText(in), MAX_VALUE))),
+                readFrames(in));
+    }
+
+    private static <T> List<T> readAll(DataInput in, int limit, Wire.Reader<T> reader) throws IOException {
+        int count = Wire.count(in);
+        if (count > limit) {
+            throw new IOException("too many entries in a log: " + count);
+        }
+        return Wire.readElements(in, count, reader);
+    }
+
+    private static void writeText(DataOutput out, String text) throws IOException {
+        Wire.writeText(out, cut(text, MAX_TEXT));
+    }
+
+    private static String readText(DataInput in) throws IOException {
+        return cut(Wire.readText(in), MAX_TEXT);
+    }
+
+    private static void writeFrames(DataOutput out, List<StackTraceElement> frames) throws IOException {
+        RemoteThrowable.write(out, frames.toArray(StackTraceElement[]::new));
+    }
+
+    private static List<StackTraceElement> readFrames(DataInput in) throws IOException {
+        return Stream.of(RemoteThrowable.readStack(in))
+                .filter(frame -> frame.toString().length() <= LogEntry.MAX_TEXT)
+                .limit(MAX_FRAMES)
+                .toList();
+    }
+
+    private static <T> T readOneOf(DataInput in, T[] values) throws IOException {
+        int index = in.readUnsignedByte();
+        if (index >= values.length) {
+            throw new IOException("unknown constant in a log: " + index);
+        }
+        return values[index];
+    }
+}

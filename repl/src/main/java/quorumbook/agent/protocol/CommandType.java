@@ -1,0 +1,31 @@
+package quorumbook.agent.protocol;
+
+/** The first byte of a command. */
+public enum CommandType {
+    /** Define classes: a count, then name and bytes of each. */
+    LOAD,
+    /** Call a static method without parameters: class, method. */
+    INVOKE,
+    /** Read a static field: class, field. */
+    VALUE,
+    /** Run a main class: its name, a count, the arguments. */
+    RUN,
+    /** Take the addresses of the cluster: connect string, bootstrap servers, a count, names and values given. */
+    CONNECT,
+    /** Tell the id of the session that {@code zk} has. */
+    SESSION,
+    /** Close the predefined clients, before the JVM is ended. */
+    CLOSE,
+    /** Make this JVM one worker, whose output goes to a log; see {@link Channel#LOG}. */
+    OPEN_LOG,
+    /** Create a {@code WorkerInstance}: its id, then the operands of {@link #CONNECT}. */
+    OPEN_INSTANCE,
+    /** Begin an {@link InstanceCall}. Its result arrives on {@link Channel#RESULT}. */
+    CALL_INSTANCE,
+    /** As {@link #INVOKE}, but a stop also ends the snippet's threads and clients. */
+    INVOKE_PROGRAM,
+    /** Stop an instance: its id. */
+    STOP_INSTANCE,
+    /** Replace all classes that javac compiled from source files: the operands of {@link #LOAD}. */
+    LOAD_SOURCES
+}

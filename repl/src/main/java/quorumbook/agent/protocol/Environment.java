@@ -1,0 +1,29 @@
+package quorumbook.agent.protocol;
+
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The addresses and the given values of a program, as {@link CommandType#CONNECT} carries them. */
+public record Environment(String connectString, String bootstrapServers, Map<String, String> values) {
+    public void write(DataOutput out) throws IOException {
+        Wire.writeText(out, connectString);
+        Wire.writeText(out, bootstrapServers);
+        Wire.writeList(out, values.entrySet(), (same, each) -> {
+            Wire.writeText(out, each.getKey());
+            Wire.writeText(out, each.getValue());
+        });
+    }
+
+    public static Environment read(DataInputStream in) throws IOException {
+        String connectString = Wire.readText(in);
+        String bootstrapServers = Wire.readText(in);
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            values.put(Wire.readText(in), Wire.readText(in));
+        }
+        return new Environment(connectString, bootstrapServers, Map.copyOf(values));
+    }
+}

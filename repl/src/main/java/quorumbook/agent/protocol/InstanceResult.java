@@ -1,0 +1,21 @@
+package quorumbook.agent.protocol;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** How an {@link InstanceCall} ended: the reply to its last required step. */
+public record InstanceResult(int instance, byte[] reply) {
+    public byte[] bytes() {
+        return ByteBuffer.allocate(Integer.BYTES + reply.length)
+                .putInt(instance)
+                .put(reply)
+                .array();
+    }
+
+    public static InstanceResult read(byte[] payload) throws IOException {
+        try (DataInputStream in = Payload.open(payload)) {
+            return new InstanceResult(in.readInt(), in.readAllBytes());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package quorumbook.agent.protocol;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The entries of a worker's log since its last batch.
+ *
+ * @param instance 0 for a program that has the JVM to itself
+ * @param nanos when it was sent, on the clock of the entries
+ * @param fetched whether it answers a request on {@link Channel#LOG}
+ * @param requests all so far, or none
+ */
+public record LogBatch(
+        int instance,
+        long nanos,
+        boolean fetched,
+        long omitted,
+        List<LogEntry> entries,
+        List<SentRequest> requests,
+        ClientActivity activity) {
+    public byte[] bytes() {
+        return Payload.of(ReplyType.VALUE, out -> {
+            out.writeInt(instance);
+            out.writeLong(nanos);
+            out.writeBoolean(fetched);
+            out.writeLong(omitted);
+            Wire.writeList(out, entries, (same, entry) -> entry.write(out));
+            activity.write(out);
+            Wire.writeList(out, requests, (same, request) -> request.write(out));
+        });
+    }
+
+    public static LogBatch read(byte[] payload) throws IOException {
+        try (DataInputStream in = Payload.open(payload)) {
+            in.skipNBytes(1);
+            int instance = in.readInt();
+            long nanos = in.readLong();
+            boolean fetched = in.readBoolean();
+            long omitted = in.readLong();
+            List<LogEntry> entries = Wire.readList(in, LogEntry::read);
+            ClientActivity activity = ClientActivity.read(in);
+            List<SentRequest> requests =
+                    Wire.readElements(in, Math.min(SentRequest.MAX_COUNT, Wire.count(in)), SentRequest::read);
+            return new LogBatch(instance, nanos, fetched, omitted, entries, requests, activity);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package quorumbook.agent.protocol;
+
+import java.text.MessageFormat;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the agent tells the learner. It sends the name and the arguments, so that the workbook can translate the template. */
+public enum Notice {
+    WATCH_FIRED("watch fired: {0} {1}"),
+    NOT_CONNECTED(
+            "zk is not connected: no server let it in within {0} s. It keeps trying.\n/cluster shows which servers run.\n"),
+    RECONNECTED("zk: connected again, the same session (SyncConnected)"),
+    DISCONNECTED("zk: no server answers; the session may still live (Disconnected)"),
+    EXPIRED("zk: the session is over, and so is this client; /java restart opens another (Expired)"),
+    OTHER_STATE("zk: {0}"),
+    FOREIGN_ADDRESS("{0} is not a server of this lab. Use {1} as the address."),
+    CLIENTS_CLOSED("The clients that the stopped code created end with it."),
+    CLIENT_NOT_CLOSED("A client of the stopped code could not be closed. /java restart ends it.");
+
+    /** Precedes each argument in a frame. No path or address contains it. */
+    public static final String SEPARATOR = "\0";
+
+    public static final int MAX_ARGUMENTS = 2;
+
+    private static volatile Consumer<String> sink = notice -> {};
+
+    private final String template;
+
+    Notice(String template) {
+        this.template = template;
+    }
+
+    public static Optional<Notice> named(String name) {
+        return Stream.of(values()).filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    public String template() {
+        return template;
+    }
+
+    public static void sendTo(Consumer<String> channel) {
+        sink = channel;
+    }
+
+    public String inEnglish(Object... arguments) {
+        return MessageFormat.format(template, arguments);
+    }
+
+    public void send(Object... arguments) {
+        sink.accept(name() + Stream.of(arguments).map(each -> SEPARATOR + each).collect(Collectors.joining()));
+    }
+}

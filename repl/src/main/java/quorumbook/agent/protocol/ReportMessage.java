@@ -1,0 +1,39 @@
+package quorumbook.agent.protocol;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * One call of the predefined {@code report}.
+ *
+ * @param number identifies it in its acknowledgement
+ * @param overlaps how many of the reports before it had not returned when it was called
+ * @param instance the id of the {@code WorkerInstance} that reports, or 0 for a program that has the JVM to itself
+ */
+public record ReportMessage(int number, String what, String value, int overlaps, int instance) {
+    public byte[] bytes() {
+        return Payload.encode(out -> {
+            out.writeInt(number);
+            Wire.writeText(out, what);
+            Wire.writeText(out, value);
+            out.writeInt(overlaps);
+            out.writeInt(instance);
+        });
+    }
+
+    public static ReportMessage read(byte[] payload) throws IOException {
+        try (DataInputStream in = Payload.open(payload)) {
+            return new ReportMessage(in.readInt(), Wire.readText(in), Wire.readText(in), in.readInt(), in.readInt());
+        }
+    }
+
+    /** The payload of its acknowledgement. */
+    public byte[] receipt() {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    }
+
+    public static int number(byte[] receipt) {
+        return ByteBuffer.wrap(receipt).getInt();
+    }
+}

@@ -1,0 +1,78 @@
+package quorumbook.agent.snippet;
+
+import REPL.$Cancel$;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.concurrent.Callable;
+import quorumbook.agent.protocol.LogEntry;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.RemoteThrowable;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.thread.StoppableTask;
+import quorumbook.agent.worker.WorkerLogs;
+
+/** Runs one snippet, and replies with its value or its exception. */
+class SnippetTask extends StoppableTask {
+    /** By name: the class is in jdk.jshell, which a JRE does not have. */
+    static final String UNRESOLVED = "jdk.jshell.spi.SPIResolutionException";
+
+    private static final int ATTEMPTS_BETWEEN_STOPS = 10;
+
+    private final Callable<String> snippet;
+
+    SnippetTask(Callable<String> snippet) {
+        this.snippet = snippet;
+    }
+
+    @Override
+    protected byte[] work() throws Exception {
+        return Payload.of(ReplyType.VALUE, snippet.call());
+    }
+
+    @Override
+    protected byte[] failed(Throwable thrown) {
+        Throwable cause =
+                thrown instanceof InvocationTargetException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        if (isStopping()) {
+            // The exception is a result of the interrupt.
+            return stopped();
+        }
+        if (cause.getClass().getName().equals(UNRESOLVED)) {
+            return Payload.of(ReplyType.UNRESOLVED, out -> writeUnresolved(out, cause));
+        }
+        WorkerLogs.threw(LogEntry.Kind.CALL, cause);
+        return Payload.of(ReplyType.THROWN, RemoteThrowable.of(cause)::write);
+    }
+
+    private static void writeUnresolved(DataOutputStream out, Throwable unresolved) throws IOException {
+        try {
+            out.writeInt((Integer) unresolved.getClass().getMethod("id").invoke(unresolved));
+        } catch (ReflectiveOperationException e) {
+            throw new IOException(e);
+        }
+        RemoteThrowable.write(out, unresolved.getStackTrace());
+    }
+
+    /** Interrupts the thread first, and stops it by force if that was not enough. */
+    @Override
+    protected void requestStop(Thread running, int times) {
+        running.interrupt();
+        // More than once, since the learner's code may catch everything.
+        if (times % ATTEMPTS_BETWEEN_STOPS == 1) {
+            $Cancel$.stop(running);
+            forceToStop(running);
+        }
+    }
+
+    private static void forceToStop(Thread running) {
+        try {
+            Method stop = Thread.class.getMethod("stop");
+            stop.invoke(running);
+        } catch (ReflectiveOperationException e) {
+            // JDK 20 and later cannot stop a thread. There, the calls of $Cancel$ that JShell inserts do it.
+            return;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package quorumbook.agent.stdio;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.FrameOutput;
+
+/** Standard input. It requests a line from the workbook whenever a read finds none. */
+public final class StandardInput extends InputStream {
+    private final FrameOutput frames;
+
+    // Guarded by this.
+    private final Deque<byte[]> lines = new ArrayDeque<>();
+    private byte[] line = new byte[0];
+    private int next;
+    private boolean ended;
+    private boolean wasRead;
+
+    public StandardInput(FrameOutput frames) {
+        this.frames = frames;
+    }
+
+    /** Adds a line with its terminator. No bytes mean the end of input. */
+    public synchronized void arrived(byte[] typed) {
+        lines.add(typed);
+        notifyAll();
+    }
+
+    /** Ends the input until {@link #clear}, also for a read that is waiting. */
+    public synchronized void end() {
+        ended = true;
+        notifyAll();
+    }
+
+    public synchronized boolean wasRead() {
+        return wasRead;
+    }
+
+    /** Discards unread input, before the next program. */
+    public synchronized void clear() {
+        ended = false;
+        wasRead = false;
+        lines.clear();
+        line = new byte[0];
+        next = 0;
+    }
+
+    @Override
+    public synchronized int read() throws IOException {
+        return fill() ? line[next++] & 0xff : -1;
+    }
+
+    @Override
+    public synchronized int read(byte[] bytes, int from, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
+        if (!fill()) {
+            return -1;
+        }
+        int some = Math.min(length, line.length - next);
+        System.arraycopy(line, next, bytes, from, some);
+        next += some;
+        return some;
+    }
+
+    @Override
+    public synchronized int available() {
+        return line.length - next;
+    }
+
+    private boolean fill() throws IOException {
+        wasRead = true;
+        if (next < line.length) {
+            return true;
+        }
+        if (lines.isEmpty() && !ended) {
+            frames.write(Channel.INPUT_REQUEST, new byte[0]);
+        }
+        awaitLine();
+        line = lines.isEmpty() ? new byte[0] : lines.remove();
+        next = 0;
+        return line.length > 0;
+    }
+
+    private void awaitLine() throws IOException {
+        try {
+            while (lines.isEmpty() && !ended) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            if (!ended) {
+                throw new InterruptedIOException("interrupted while waiting for a line");
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package quorumbook.agent.trace;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.worker.ClientTrace;
+
+/** Follows the calls of one JDBC statement, to show its SQL with the values of its parameters. */
+final class SqlText {
+    private static final int MAX_LENGTH = 300;
+
+    private final String prepared;
+    private final Map<Integer, String> parameters = new HashMap<>();
+    private final List<String> batch = new ArrayList<>();
+
+    SqlText(String prepared) {
+        this.prepared = prepared;
+    }
+
+    /** What this call of the statement runs, on one line; empty if it runs nothing. */
+    synchronized Optional<String> executedBy(String method, Object[] arguments) {
+        switch (method) {
+            case "addBatch" -> batch.add(sql(arguments));
+            case "clearBatch" -> batch.clear();
+            case "executeBatch", "executeLargeBatch" -> {
+                String all = ClientActivity.cut(String.join("; ", batch), MAX_LENGTH);
+                batch.clear();
+                return all.isEmpty() ? Optional.empty() : Optional.of(all);
+            }
+            default -> noteParameter(method, arguments);
+        }
+        return method.startsWith("execute") ? Optional.of(sql(arguments)) : Optional.empty();
+    }
+
+    private void noteParameter(String method, Object[] arguments) {
+        if (method.startsWith("set") && arguments.length > 1 && arguments[0] instanceof Integer index) {
+            String value = method.equals("setNull") ? "NULL" : ClientTrace.text(arguments[1]);
+            parameters.put(index, arguments[1] instanceof String ? "'" + value + "'" : value);
+        }
+    }
+
+    private String sql(Object[] arguments) {
+        String[] parts = (arguments.length > 0 ? String.valueOf(arguments[0]) : prepared).split("\\?", -1);
+        StringBuilder filled = new StringBuilder(parts[0]);
+        for (int index = 1; index < parts.length; index++) {
+            filled.append(parameters.getOrDefault(index, "?")).append(parts[index]);
+        }
+        return ClientActivity.cut(filled.toString().strip().replaceAll("\\s+", " "), MAX_LENGTH);
+    }
+}

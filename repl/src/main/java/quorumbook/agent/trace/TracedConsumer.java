@@ -1,0 +1,224 @@
+package quorumbook.agent.trace;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetCommitCallback;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.worker.ClientTrace;
+
+/** Takes the place of {@link KafkaConsumer} in a worker, and notes its calls in the {@link ClientTrace}. */
+public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
+    private final ClientTrace trace = ClientTrace.current();
+
+    {
+        trace.note("new KafkaConsumer", () -> "");
+    }
+
+    public TracedConsumer(Map<String, Object> settings) {
+        super(settings);
+    }
+
+    public TracedConsumer(Map<String, Object> settings, Deserializer<K> keys, Deserializer<V> values) {
+        super(settings, keys, values);
+    }
+
+    public TracedConsumer(Properties settings) {
+        super(settings);
+    }
+
+    public TracedConsumer(Properties settings, Deserializer<K> keys, Deserializer<V> values) {
+        super(settings, keys, values);
+    }
+
+    /** A null is for the client to refuse, here and in {@link #partitions}. */
+    static String offsets(@Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return Stream.ofNullable(offsets)
+                .flatMap(all -> all.entrySet().stream())
+                .filter(each -> each.getKey() != null && each.getValue() != null)
+                .map(each ->
+                        "p" + each.getKey().partition() + "=" + each.getValue().offset())
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String partitions(@Nullable Collection<TopicPartition> partitions) {
+        return Stream.ofNullable(partitions)
+                .flatMap(Collection::stream)
+                .filter(Objects::nonNull)
+                .map(TopicPartition::partition)
+                .sorted()
+                .toList()
+                .toString();
+    }
+
+    /** Notes a poll that returns records or throws, when it has ended. */
+    static <K, V> ConsumerRecords<K, V> poll(ClientTrace trace, Supplier<ConsumerRecords<K, V>> poll) {
+        try {
+            ConsumerRecords<K, V> records = poll.get();
+            if (!records.isEmpty()) {
+                trace.end(
+                        trace.begin("poll", () -> Integer.toString(records.count())),
+                        null,
+                        () -> StreamSupport.stream(records.spliterator(), false)
+                                .limit(ClientActivity.MAX_RECORDS)
+                                .map(each ->
+                                        ClientTrace.item(each.topic(), each.partition(), each.offset(), each.value()))
+                                .toList());
+            }
+            return records;
+        } catch (RuntimeException e) {
+            trace.end(trace.begin("poll", () -> ""), e);
+            throw e;
+        }
+    }
+
+    @Override
+    public ConsumerRecords<K, V> poll(Duration timeout) {
+        return poll(trace, () -> super.poll(timeout));
+    }
+
+    /** A program without a listener gets none, since the client would then wait for it in a rebalance. */
+    @Override
+    public void subscribe(Collection<String> topics, ConsumerRebalanceListener listener) {
+        super.subscribe(topics, listener == null ? listener : new Listener(listener));
+    }
+
+    @Override
+    public void assign(Collection<TopicPartition> partitions) {
+        trace.run("assign", () -> partitions(partitions), () -> super.assign(partitions));
+    }
+
+    @Override
+    public void commitSync() {
+        trace.run("commitSync", () -> "", super::commitSync);
+    }
+
+    @Override
+    public void commitSync(Duration timeout) {
+        trace.run("commitSync", () -> "", () -> super.commitSync(timeout));
+    }
+
+    @Override
+    public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        trace.run("commitSync", () -> offsets(offsets), () -> super.commitSync(offsets));
+    }
+
+    @Override
+    public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+        trace.run("commitSync", () -> offsets(offsets), () -> super.commitSync(offsets, timeout));
+    }
+
+    @Override
+    public void commitAsync() {
+        int id = trace.begin("commitAsync", () -> "");
+        trace.attempt(id, () -> super.commitAsync(ending(id, null)));
+    }
+
+    @Override
+    public void commitAsync(@Nullable OffsetCommitCallback callback) {
+        int id = trace.begin("commitAsync", () -> "");
+        trace.attempt(id, () -> super.commitAsync(ending(id, callback)));
+    }
+
+    @Override
+    public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable OffsetCommitCallback callback) {
+        int id = trace.begin("commitAsync", () -> offsets(offsets));
+        trace.attempt(id, () -> super.commitAsync(offsets, ending(id, callback)));
+    }
+
+    private OffsetCommitCallback ending(int id, @Nullable OffsetCommitCallback callback) {
+        return (offsets, failure) -> {
+            trace.end(id, failure);
+            if (callback != null) {
+                callback.onComplete(offsets, failure);
+            }
+        };
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        trace.run("seek", () -> "p" + partition.partition() + "=" + offset, () -> super.seek(partition, offset));
+    }
+
+    @Override
+    public void seek(TopicPartition partition, OffsetAndMetadata offset) {
+        trace.run("seek", () -> offsets(Map.of(partition, offset)), () -> super.seek(partition, offset));
+    }
+
+    @Override
+    public void seekToBeginning(Collection<TopicPartition> partitions) {
+        trace.run("seekToBeginning", () -> partitions(partitions), () -> super.seekToBeginning(partitions));
+    }
+
+    @Override
+    public void seekToEnd(Collection<TopicPartition> partitions) {
+        trace.run("seekToEnd", () -> partitions(partitions), () -> super.seekToEnd(partitions));
+    }
+
+    @Override
+    public void pause(Collection<TopicPartition> partitions) {
+        trace.run("pause", () -> partitions(partitions), () -> super.pause(partitions));
+    }
+
+    @Override
+    public void resume(Collection<TopicPartition> partitions) {
+        trace.run("resume", () -> partitions(partitions), () -> super.resume(partitions));
+    }
+
+    @Override
+    public void close() {
+        trace.run("consumer.close", () -> "", super::close);
+    }
+
+    @Override
+    @SuppressWarnings("deprecation")
+    public void close(Duration timeout) {
+        trace.run("consumer.close", () -> "", () -> super.close(timeout));
+    }
+
+    @Override
+    public void close(CloseOptions options) {
+        trace.run("consumer.close", () -> "", () -> super.close(options));
+    }
+
+    private final class Listener implements ConsumerRebalanceListener {
+        private final ConsumerRebalanceListener own;
+
+        Listener(ConsumerRebalanceListener own) {
+            this.own = own;
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            trace.note("onPartitionsAssigned", () -> partitions(partitions));
+            own.onPartitionsAssigned(partitions);
+        }
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            trace.note("onPartitionsRevoked", () -> partitions(partitions));
+            own.onPartitionsRevoked(partitions);
+        }
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> partitions) {
+            trace.note("onPartitionsLost", () -> partitions(partitions));
+            own.onPartitionsLost(partitions);
+        }
+    }
+}

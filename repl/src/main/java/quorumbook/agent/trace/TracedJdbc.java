@@ -1,0 +1,137 @@
+package quorumbook.agent.trace;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.worker.ClientTrace;
+import quorumbook.agent.worker.WorkerInstance;
+
+/**
+ * Wraps a data source, its connections and their statements. It reports each statement and each end of a transaction before and
+ * after it runs, so that the lab can stop the program there. The kit's {@code Database} reads these reports.
+ */
+public final class TracedJdbc implements InvocationHandler {
+    private static final AtomicInteger LAST_STEP = new AtomicInteger();
+
+    private final Object target;
+    private final WorkerInstance instance;
+    private final SqlText text;
+
+    /** Shared by a connection and its statements. A program may commit after every empty poll, which is no step. */
+    private final AtomicBoolean inTransaction;
+
+    private TracedJdbc(Object target, WorkerInstance instance, String sql, AtomicBoolean inTransaction) {
+        this.target = target;
+        this.instance = instance;
+        this.text = new SqlText(sql);
+        this.inTransaction = inTransaction;
+    }
+
+    public static DataSource of(DataSource source, WorkerInstance instance) {
+        return new TracedJdbc(source, instance, "", new AtomicBoolean()).as(DataSource.class);
+    }
+
+    /** That rolls its transaction back, as a database server does when a client's process dies. */
+    public static void closeOnStop(WorkerInstance instance, Connection connection) {
+        instance.onStop(() -> {
+            try {
+                connection.close();
+            } catch (SQLException e) {
+                // The program has shut the database down, so no transaction is left.
+            }
+        });
+    }
+
+    private <T> T as(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(TracedJdbc.class.getClassLoader(), new Class<?>[] {type}, this));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] passed) throws Throwable {
+        Object[] arguments = passed == null ? new Object[0] : passed;
+        if (method.getName().equals("equals")) {
+            return proxy == arguments[0];
+        }
+        Optional<String> step = stepOf(method.getName(), arguments);
+        Object result = step.isPresent() ? report(step.get(), method, arguments) : call(method, arguments);
+        return result instanceof Connection || result instanceof Statement ? wrap(result, method, arguments) : result;
+    }
+
+    private Object wrap(Object result, Method method, Object[] arguments) {
+        if (method.getName().equals("unwrap")) {
+            return result;
+        }
+        if (target instanceof DataSource) {
+            closeOnStop(instance, (Connection) result);
+            return new TracedJdbc(result, instance, "", new AtomicBoolean()).as(Connection.class);
+        }
+        String sql = arguments.length > 0 && arguments[0] instanceof String prepared ? prepared : "";
+        return new TracedJdbc(result, instance, sql, inTransaction).as(method.getReturnType());
+    }
+
+    private Optional<String> stepOf(String method, Object[] arguments) throws SQLException {
+        if (target instanceof Statement statement) {
+            Optional<String> sql = text.executedBy(method, arguments);
+            if (sql.isPresent()) {
+                inTransaction.set(!statement.getConnection().getAutoCommit());
+            }
+            return sql;
+        }
+        return switch (method) {
+            case "commit", "rollback" ->
+                arguments.length == 0 ? end(method.toUpperCase(Locale.ROOT)) : Optional.of("ROLLBACK TO SAVEPOINT");
+            case "setAutoCommit" -> arguments[0].equals(true) ? end("COMMIT") : Optional.empty();
+            case "close" -> end("ROLLBACK");
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> end(String sql) {
+        return inTransaction.getAndSet(false) ? Optional.of(sql) : Optional.empty();
+    }
+
+    private @Nullable Object report(String sql, Method method, Object[] arguments) throws Throwable {
+        int step = LAST_STEP.incrementAndGet();
+        ClientTrace trace = ClientTrace.current();
+        int traced = trace.begin("sql", () -> sql);
+        try {
+            instance.reports().send("sql begins " + step, sql);
+            Object result = call(method, arguments);
+            instance.reports().send("sql returns " + step, describe(result));
+            return result;
+        } catch (SQLException e) {
+            instance.reports().send("sql throws " + step, "SQLState " + e.getSQLState());
+            throw e;
+        } finally {
+            trace.end(traced, null);
+        }
+    }
+
+    private static String describe(@Nullable Object result) {
+        if (result instanceof int[] counts) {
+            return "rows=" + Arrays.stream(counts).sum();
+        }
+        return result instanceof Number count ? "rows=" + count : "ok";
+    }
+
+    /** The finally blocks of a killed instance still run, and must not commit. */
+    private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
+        instance.throwIfStopped();
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package quorumbook.agent.trace;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.worker.ClientTrace;
+
+/** Takes the place of {@link KafkaProducer} in a worker, and notes its calls in the {@link ClientTrace}. */
+public class TracedProducer<K, V> extends KafkaProducer<K, V> {
+    private final ClientTrace trace = ClientTrace.current();
+
+    {
+        trace.note("new KafkaProducer", () -> "");
+    }
+
+    public TracedProducer(Map<String, Object> settings) {
+        super(settings);
+    }
+
+    public TracedProducer(Map<String, Object> settings, Serializer<K> keys, Serializer<V> values) {
+        super(settings, keys, values);
+    }
+
+    public TracedProducer(Properties settings) {
+        super(settings);
+    }
+
+    public TracedProducer(Properties settings, Serializer<K> keys, Serializer<V> values) {
+        super(settings, keys, values);
+    }
+
+    /** The other {@code send} calls this one. */
+    @Override
+    public Future<RecordMetadata> send(ProducerRecord<K, V> sent, @Nullable Callback callback) {
+        int id = trace.begin("send", () -> describe(sent));
+        try {
+            return super.send(sent, (metadata, failure) -> {
+                trace.end(
+                        id,
+                        failure,
+                        () -> List.of(
+                                ClientTrace.item(sent.topic(), metadata.partition(), metadata.offset(), sent.value())));
+                if (callback != null) {
+                    callback.onCompletion(metadata, failure);
+                }
+            });
+        } catch (RuntimeException e) {
+            trace.end(id, e);
+            throw e;
+        }
+    }
+
+    private static String describe(ProducerRecord<?, ?> sent) {
+        String value = ClientTrace.text(sent.value());
+        return sent.key() == null ? value : ClientTrace.text(sent.key()) + "=" + value;
+    }
+
+    @Override
+    public void flush() {
+        trace.run("flush", () -> "", super::flush);
+    }
+
+    @Override
+    public void initTransactions() {
+        trace.run("initTransactions", () -> "", super::initTransactions);
+    }
+
+    @Override
+    public void beginTransaction() {
+        trace.run("beginTransaction", () -> "", super::beginTransaction);
+    }
+
+    @Override
+    public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        trace.run(
+                "sendOffsetsToTransaction",
+                () -> TracedConsumer.offsets(offsets),
+                () -> super.sendOffsetsToTransaction(offsets, group));
+    }
+
+    @Override
+    public void commitTransaction() {
+        trace.run("commitTransaction", () -> "", super::commitTransaction);
+    }
+
+    @Override
+    public void abortTransaction() {
+        trace.run("abortTransaction", () -> "", super::abortTransaction);
+    }
+
+    /** The other {@code close} calls this one. */
+    @Override
+    public void close(Duration timeout) {
+        trace.run("producer.close", () -> "", () -> super.close(timeout));
+    }
+}

@@ -1,0 +1,65 @@
+package quorumbook.agent.trace;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.serialization.Deserializer;
+import quorumbook.agent.worker.ClientTrace;
+
+/** Takes the place of {@link KafkaShareConsumer} in a worker, and notes its calls in the {@link ClientTrace}. */
+public class TracedShareConsumer<K, V> extends KafkaShareConsumer<K, V> {
+    private final ClientTrace trace = ClientTrace.current();
+
+    {
+        trace.note("new KafkaShareConsumer", () -> "");
+    }
+
+    public TracedShareConsumer(Map<String, Object> settings) {
+        super(settings);
+    }
+
+    public TracedShareConsumer(Map<String, Object> settings, Deserializer<K> keys, Deserializer<V> values) {
+        super(settings, keys, values);
+    }
+
+    public TracedShareConsumer(Properties settings) {
+        super(settings);
+    }
+
+    public TracedShareConsumer(Properties settings, Deserializer<K> keys, Deserializer<V> values) {
+        super(settings, keys, values);
+    }
+
+    @Override
+    public ConsumerRecords<K, V> poll(Duration timeout) {
+        return TracedConsumer.poll(trace, () -> super.poll(timeout));
+    }
+
+    @Override
+    public void acknowledge(ConsumerRecord<K, V> received) {
+        trace.run(
+                "acknowledge", () -> ClientTrace.text(received.value()) + " accept", () -> super.acknowledge(received));
+    }
+
+    @Override
+    public void acknowledge(ConsumerRecord<K, V> received, AcknowledgeType type) {
+        trace.run(
+                "acknowledge",
+                () -> ClientTrace.text(received.value()) + " " + type,
+                () -> super.acknowledge(received, type));
+    }
+
+    @Override
+    public void close() {
+        trace.run("consumer.close", () -> "", super::close);
+    }
+
+    @Override
+    public void close(Duration timeout) {
+        trace.run("consumer.close", () -> "", () -> super.close(timeout));
+    }
+}

@@ -1,0 +1,97 @@
+package quorumbook.agent.tunnel;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.FrameOutput;
+import quorumbook.agent.thread.Daemons;
+import quorumbook.agent.tunnel.TunnelPacket.Kind;
+
+/**
+ * Listens at the servers' addresses in a JVM that has no network, and has the workbook open each accepted connection to
+ * the real server. So a client gets the same addresses wherever it runs.
+ */
+public final class TunnelListener {
+    private final FrameOutput frames;
+    private final Map<Integer, TunnelStream> tunnels = new ConcurrentHashMap<>();
+    private final AtomicInteger lastId = new AtomicInteger();
+    // Used only by the thread that reads frames.
+    private final Map<String, ServerSocket> servers = new HashMap<>();
+
+    public TunnelListener(FrameOutput frames) {
+        this.frames = frames;
+    }
+
+    public void receive(byte[] payload) throws IOException {
+        TunnelPacket packet = TunnelPacket.read(payload);
+        if (packet.kind() == Kind.LISTEN) {
+            open(new String(packet.content(), StandardCharsets.UTF_8));
+            return;
+        }
+        TunnelStream tunnel = tunnels.get(packet.tunnel());
+        if (tunnel != null) {
+            tunnel.receive(packet);
+        }
+    }
+
+    private void open(String addresses) throws IOException {
+        List<String> wanted = Arrays.stream(addresses.split(","))
+                .filter(each -> !each.isEmpty())
+                .toList();
+        for (String address : List.copyOf(servers.keySet())) {
+            if (!wanted.contains(address)) {
+                ServerSocket withdrawn = servers.remove(address);
+                if (withdrawn != null) {
+                    withdrawn.close();
+                }
+            }
+        }
+        for (String address : wanted) {
+            if (!servers.containsKey(address)) {
+                open(address, address.lastIndexOf(':'));
+            }
+        }
+    }
+
+    private void open(String address, int colon) {
+        try {
+            InetAddress host = InetAddress.getByName(address.substring(0, colon));
+            ServerSocket server = new ServerSocket(Integer.parseInt(address.substring(colon + 1)), 50, host);
+            servers.put(address, server);
+            Daemons.start("quorumbook-tunnel-accept", () -> accept(server, address));
+        } catch (IOException e) {
+            // The learner's code has bound that address itself, so its clients reach its own socket.
+            return;
+        }
+    }
+
+    private void accept(ServerSocket server, String address) {
+        try {
+            while (true) {
+                connect(server.accept(), address);
+            }
+        } catch (IOException e) {
+            // The address was withdrawn, and its socket closed.
+            return;
+        }
+    }
+
+    private void connect(Socket client, String address) throws IOException {
+        client.setTcpNoDelay(true);
+        int number = lastId.incrementAndGet();
+        TunnelStream tunnel = new TunnelStream(number, frames, () -> tunnels.remove(number));
+        tunnels.put(number, tunnel);
+        byte[] target = address.getBytes(StandardCharsets.UTF_8);
+        frames.write(Channel.TUNNEL, new TunnelPacket(Kind.CONNECT, number, target).bytes());
+        tunnel.begin(client);
+    }
+}

@@ -1,0 +1,66 @@
+package quorumbook.agent.tunnel;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The payload of a tunnel's frame.
+ *
+ * @param tunnel the connection's id, which the agent chose
+ */
+public record TunnelPacket(Kind kind, int tunnel, byte[] content) {
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+
+    /** The type of a packet. */
+    public enum Kind {
+        /** To the agent: the addresses to listen at from now on, {@code host:port} separated by commas. */
+        LISTEN,
+        /** From the agent: a client has connected to that address. */
+        CONNECT,
+        /** Bytes. */
+        DATA,
+        /** The receiver has consumed a number of bytes, given as an int, which frees that much of the window. */
+        ACK,
+        /** No more bytes follow. */
+        END,
+        /** The connection is aborted. */
+        RESET
+    }
+
+    static TunnelPacket of(Kind kind, int tunnel) {
+        return new TunnelPacket(kind, tunnel, new byte[0]);
+    }
+
+    static TunnelPacket ack(int tunnel, int bytes) {
+        return new TunnelPacket(
+                Kind.ACK,
+                tunnel,
+                ByteBuffer.allocate(Integer.BYTES).putInt(bytes).array());
+    }
+
+    public byte[] bytes() {
+        return ByteBuffer.allocate(HEADER_BYTES + content.length)
+                .put((byte) kind.ordinal())
+                .putInt(tunnel)
+                .put(content)
+                .array();
+    }
+
+    /** Decodes a payload that may be untrusted. */
+    public static TunnelPacket read(byte[] payload) throws IOException {
+        Kind[] kinds = Kind.values();
+        if (payload.length < HEADER_BYTES || payload[0] < 0 || payload[0] >= kinds.length) {
+            throw new IOException("no passage");
+        }
+        int tunnel = ByteBuffer.wrap(payload, 1, Integer.BYTES).getInt();
+        return new TunnelPacket(kinds[payload[0]], tunnel, Arrays.copyOfRange(payload, HEADER_BYTES, payload.length));
+    }
+
+    int number() throws IOException {
+        if (content.length != Integer.BYTES) {
+            throw new IOException("no number");
+        }
+        return ByteBuffer.wrap(content).getInt();
+    }
+}

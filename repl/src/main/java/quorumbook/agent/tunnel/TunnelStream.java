@@ -1,0 +1,221 @@
+package quorumbook.agent.tunnel;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.util.Arrays;
+import java.util.Optional;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.FrameOutput;
+import quorumbook.agent.thread.Daemons;
+import quorumbook.agent.tunnel.TunnelPacket.Kind;
+
+/**
+ * One end of a TCP connection that is multiplexed over the standard streams. At most {@link #WINDOW} bytes are in flight
+ * in each direction, so a slow reader blocks no other connection.
+ */
+public final class TunnelStream {
+    static final int WINDOW = 64 * 1024;
+    private static final int CHUNK = 16 * 1024;
+
+    private final int number;
+    private final FrameOutput frames;
+    private final Runnable onClosed;
+
+    // Guarded by this. Small packets share one buffer, since an array for each would cost far more than its bytes.
+    private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+    private Optional<Socket> socket = Optional.empty();
+    private int unacknowledged;
+    private int credit = WINDOW;
+    private boolean peerEnded;
+    private int openDirections = 2;
+    private boolean closed;
+
+    /** @param onClosed is run once, when the connection has ended */
+    public TunnelStream(int number, FrameOutput frames, Runnable onClosed) {
+        this.number = number;
+        this.frames = frames;
+        this.onClosed = onClosed;
+    }
+
+    /** Starts copying between the tunnel and that socket. */
+    public void begin(Socket connected) throws IOException {
+        begin(connected, connected.getInputStream(), connected.getOutputStream());
+    }
+
+    /** The same, through streams that wrap those of the socket. */
+    public void begin(Socket connected, InputStream from, OutputStream to) {
+        synchronized (this) {
+            if (closed) {
+                close(connected);
+                return;
+            }
+            socket = Optional.of(connected);
+        }
+        Daemons.start("quorumbook-tunnel-to-peer", () -> copyToPeer(from));
+        Daemons.start("quorumbook-tunnel-to-socket", () -> copyToSocket(connected, to));
+    }
+
+    /** Handles a packet from the peer. Never blocks. */
+    public void receive(TunnelPacket packet) throws IOException {
+        switch (packet.kind()) {
+            case DATA -> arrived(packet.content());
+            case ACK -> acknowledged(packet.number());
+            case END -> ended();
+            default -> drop();
+        }
+    }
+
+    private synchronized void arrived(byte[] content) {
+        unacknowledged += content.length;
+        if (unacknowledged > WINDOW) {
+            // The peer exceeded the flow-control window.
+            reset();
+            return;
+        }
+        arrived.writeBytes(content);
+        notifyAll();
+    }
+
+    private synchronized void acknowledged(int bytes) {
+        credit = Math.min(WINDOW, credit + Math.max(0, bytes));
+        notifyAll();
+    }
+
+    private synchronized void ended() {
+        peerEnded = true;
+        notifyAll();
+    }
+
+    /** Aborts the connection at both ends. */
+    public void reset() {
+        if (drop()) {
+            send(TunnelPacket.of(Kind.RESET, number));
+        }
+    }
+
+    /** Aborts this end only, and returns whether it was still open. */
+    public boolean drop() {
+        synchronized (this) {
+            if (closed) {
+                return false;
+            }
+            closed = true;
+            arrived.reset();
+            notifyAll();
+            socket.ifPresent(TunnelStream::abort);
+        }
+        onClosed.run();
+        return true;
+    }
+
+    private void copyToPeer(InputStream in) {
+        byte[] chunk = new byte[CHUNK];
+        try {
+            for (int allowed = awaitCredit(); allowed > 0; allowed = awaitCredit()) {
+                int read = in.read(chunk, 0, allowed);
+                if (read < 0) {
+                    send(TunnelPacket.of(Kind.END, number));
+                    finishDirection();
+                    return;
+                }
+                spend(read);
+                send(new TunnelPacket(Kind.DATA, number, Arrays.copyOf(chunk, read)));
+            }
+        } catch (IOException e) {
+            reset();
+        } catch (InterruptedException e) {
+            reset();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** How much may be sent now; 0 when the connection is over. */
+    private synchronized int awaitCredit() throws InterruptedException {
+        while (credit == 0 && !closed) {
+            wait();
+        }
+        return closed ? 0 : Math.min(credit, CHUNK);
+    }
+
+    private synchronized void spend(int bytes) {
+        credit -= bytes;
+    }
+
+    private void copyToSocket(Socket connected, OutputStream out) {
+        try {
+            for (Optional<byte[]> next = next(); next.isPresent(); next = next()) {
+                out.write(next.get());
+                done(next.get().length);
+                send(TunnelPacket.ack(number, next.get().length));
+            }
+            if (!isClosed()) {
+                connected.shutdownOutput();
+                finishDirection();
+            }
+        } catch (IOException e) {
+            reset();
+        } catch (InterruptedException e) {
+            reset();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized Optional<byte[]> next() throws InterruptedException {
+        while (arrived.size() == 0 && !peerEnded && !closed) {
+            wait();
+        }
+        byte[] next = arrived.toByteArray();
+        arrived.reset();
+        return next.length == 0 ? Optional.empty() : Optional.of(next);
+    }
+
+    private synchronized void done(int bytes) {
+        unacknowledged -= bytes;
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
+    }
+
+    /** The connection closes when both directions have ended. */
+    private void finishDirection() {
+        synchronized (this) {
+            openDirections--;
+            if (openDirections > 0 || closed) {
+                return;
+            }
+            closed = true;
+            socket.ifPresent(TunnelStream::close);
+        }
+        onClosed.run();
+    }
+
+    private void send(TunnelPacket packet) {
+        try {
+            frames.write(Channel.TUNNEL, packet.bytes());
+        } catch (IOException e) {
+            drop();
+        }
+    }
+
+    /** Closes with a TCP reset, so that the client sees a failure and not an orderly end. */
+    private static void abort(Socket socket) {
+        try {
+            socket.setSoLinger(true, 0);
+        } catch (IOException e) {
+            // Closed already.
+        }
+        close(socket);
+    }
+
+    private static void close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // It is closed all the same.
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package quorumbook.agent.worker;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.protocol.ClientActivity.Call;
+import quorumbook.agent.protocol.ClientActivity.Config;
+import quorumbook.agent.protocol.ClientActivity.Item;
+import quorumbook.agent.protocol.ClientActivity.State;
+
+/**
+ * Records the settings of one worker's Kafka clients, its calls and their results. It stops at a limit, so that it does
+ * not slow a program whose throughput is measured.
+ */
+public final class ClientTrace {
+    /** Shorter pauses are the usual ones of a retry loop. */
+    private static final long MIN_SLEEP_MILLIS = 1_000;
+
+    /** A fetched log is one frame, whose size the sandbox limits. */
+    private static final int MAX_ITEMS = 2_500;
+
+    private static final int NOT_TRACED = -1;
+
+    private volatile boolean stopped;
+
+    // Guarded by this.
+    private final List<Config> configs = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
+    private final SortedSet<Integer> unsent = new TreeSet<>();
+    private int sentConfigs;
+    private int itemCount;
+
+    ClientTrace() {}
+
+    public static ClientTrace current() {
+        return WorkerLogs.current().clients();
+    }
+
+    /** The learner's classes are instrumented to call this before {@code Thread.sleep}. */
+    public static void sleeps(long millis) {
+        if (millis >= MIN_SLEEP_MILLIS) {
+            current().note("Thread.sleep", () -> Long.toString(millis));
+        }
+    }
+
+    public synchronized void created(Config config) {
+        if (configs.size() < ClientActivity.MAX_CONFIGS
+                && configs.stream()
+                        .noneMatch(earlier -> earlier.settings().equals(config.settings())
+                                && earlier.callers().equals(config.callers()))) {
+            configs.add(config);
+        }
+    }
+
+    /** Records an event that has no duration. */
+    public void note(String operation, Supplier<String> details) {
+        end(begin(operation, details), null);
+    }
+
+    public void run(String operation, Supplier<String> details, Runnable call) {
+        int id = begin(operation, details);
+        attempt(id, call);
+        end(id, null);
+    }
+
+    /** Runs the first part of a call, which a callback ends unless this part throws. */
+    public void attempt(int id, Runnable call) {
+        try {
+            call.run();
+        } catch (RuntimeException e) {
+            end(id, e);
+            throw e;
+        }
+    }
+
+    /** Returns the id with which to end the call. A call that repeats the last one shares its id. */
+    public int begin(String operation, Supplier<String> details) {
+        if (stopped) {
+            return NOT_TRACED;
+        }
+        return add(operation, details.get(), LearnerFrames.callers());
+    }
+
+    private synchronized int add(String operation, String details, List<StackTraceElement> callers) {
+        long now = System.nanoTime();
+        int id = calls.size();
+        Call last = id == 0 ? null : calls.get(id - 1);
+        if (last != null
+                && last.operation().equals(operation)
+                && last.details().equals(details)
+                && last.callers().equals(callers)
+                && last.state() != State.FAILED
+                && !operation.equals("send")
+                && !operation.equals("poll")) {
+            return put(new Call(
+                    id - 1,
+                    last.began(),
+                    now,
+                    last.times() + 1,
+                    operation,
+                    details,
+                    State.PENDING,
+                    "",
+                    List.of(),
+                    callers));
+        }
+        stopped |= id == ClientActivity.MAX_CALLS;
+        return stopped
+                ? NOT_TRACED
+                : put(new Call(id, now, now, 1, operation, details, State.PENDING, "", List.of(), callers));
+    }
+
+    private int put(Call call) {
+        if (call.id() == calls.size()) {
+            calls.add(call);
+        } else {
+            calls.set(call.id(), call);
+        }
+        unsent.add(call.id());
+        return call.id();
+    }
+
+    public void end(int id, @Nullable Throwable failure) {
+        end(id, failure, List::of);
+    }
+
+    public void end(int id, @Nullable Throwable failure, Supplier<List<Item>> records) {
+        if (id == NOT_TRACED) {
+            return;
+        }
+        String result = failure == null ? "" : describe(failure);
+        List<Item> items = records.get();
+        synchronized (this) {
+            Call call = calls.get(id);
+            itemCount += items.size();
+            put(new Call(
+                    id,
+                    call.began(),
+                    System.nanoTime(),
+                    call.times(),
+                    call.operation(),
+                    call.details(),
+                    failure == null ? State.OK : State.FAILED,
+                    result,
+                    itemCount > MAX_ITEMS ? List.of() : items,
+                    call.callers()));
+        }
+    }
+
+    /** Kafka wraps the error of a transaction in a KafkaException that says only that there was one. */
+    private static String describe(Throwable failure) {
+        Throwable cause = failure.getCause();
+        Throwable shown =
+                cause != null && failure.getClass().getSimpleName().equals("KafkaException") ? cause : failure;
+        return shown.getClass().getSimpleName() + (shown.getMessage() == null ? "" : ": " + shown.getMessage());
+    }
+
+    public static Item item(String topic, int partition, long offset, @Nullable Object value) {
+        return new Item(topic, partition, offset, text(value));
+    }
+
+    /** The learner's own {@code toString} could throw, or be slow. */
+    public static String text(@Nullable Object value) {
+        if (value instanceof byte[] bytes) {
+            return text(
+                    new String(bytes, 0, Math.min(bytes.length, ClientActivity.MAX_VALUE + 1), StandardCharsets.UTF_8));
+        }
+        return value == null || value instanceof String || value instanceof Long || value instanceof Integer
+                ? ClientActivity.cut(String.valueOf(value), ClientActivity.MAX_VALUE)
+                : value.getClass().getSimpleName();
+    }
+
+    synchronized ClientActivity take(List<ClientActivity.ThreadSample> threads) {
+        ClientActivity activity = new ClientActivity(
+                List.copyOf(configs.subList(sentConfigs, configs.size())),
+                unsent.stream().map(calls::get).toList(),
+                threads);
+        sentConfigs = configs.size();
+        unsent.clear();
+        return activity;
+    }
+}

@@ -1,0 +1,54 @@
+package quorumbook.agent.worker;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.protocol.RemoteThrowable;
+
+/** Tells the stack frames of the learner's code from those of libraries, by the name of their class loader. */
+public final class LearnerFrames {
+    private static final StackWalker STACK = StackWalker.getInstance();
+
+    private LearnerFrames() {}
+
+    public static boolean isOwn(StackTraceElement frame) {
+        return "learner".equals(frame.getClassLoaderName())
+                && !frame.getClassName().equals("quorumbook.Workbook");
+    }
+
+    static Optional<StackTraceElement> innermost() {
+        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
+                .filter(LearnerFrames::isOwn)
+                .findFirst());
+    }
+
+    /** Several, since the innermost may belong to a predefined method, which only the workbook can tell. */
+    public static List<StackTraceElement> callers() {
+        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
+                .filter(LearnerFrames::isOwn)
+                .limit(ClientActivity.MAX_FRAMES)
+                .toList());
+    }
+
+    public static Optional<StackTraceElement> callerOfSlf4j() {
+        return STACK.walk(
+                frames -> frames.dropWhile(frame -> !frame.getClassName().startsWith("org.slf4j."))
+                        .dropWhile(frame -> frame.getClassName().startsWith("org.slf4j."))
+                        .findFirst()
+                        .map(StackWalker.StackFrame::toStackTraceElement));
+    }
+
+    static RemoteThrowable only(RemoteThrowable thrown) {
+        return new RemoteThrowable(
+                thrown.className(),
+                thrown.message(),
+                Stream.of(thrown.stack()).filter(LearnerFrames::isOwn).toArray(StackTraceElement[]::new),
+                thrown.cause().map(LearnerFrames::only));
+    }
+
+    static boolean areIn(RemoteThrowable thrown) {
+        return Stream.of(thrown.stack()).anyMatch(LearnerFrames::isOwn)
+                || thrown.cause().filter(LearnerFrames::areIn).isPresent();
+    }
+}

@@ -1,0 +1,98 @@
+package quorumbook.agent.worker;
+
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.StaticHostProvider;
+
+/**
+ * Lets a {@link WorkerInstance}'s ZooKeeper client reconnect after 100 ms, as it may in an ensemble. With one server it sleeps for one to
+ * two seconds, which would be most of a fault search's time. The client has no setting for this, hence the reflection.
+ */
+final class QuickReconnect implements HostProvider {
+    private static final long DELAY_MILLIS = 100;
+
+    /** Each failed attempt fails the pending requests, so a longer outage must not use up a program's retries faster than usual. */
+    private static final int QUICK_ATTEMPTS = 2;
+
+    private final HostProvider proxies;
+    private final Field isFirstConnect;
+    // Used by the client's send thread only.
+    private int attempts;
+
+    private QuickReconnect(HostProvider proxies, Field isFirstConnect) {
+        this.proxies = proxies;
+        this.isFirstConnect = isFirstConnect;
+    }
+
+    /** Call it on the client's send thread. It also traces the client's requests, and makes it end with the instance. */
+    static void install(WorkerInstance owner) {
+        Thread sendThread = Thread.currentThread();
+        try {
+            ClientCnxn client =
+                    (ClientCnxn) field(sendThread.getClass(), "this$0").get(sendThread);
+            Field provider = field(ClientCnxn.class, "hostProvider");
+            if (!(provider.get(client) instanceof QuickReconnect)) {
+                // Curator puts an ensemble's real addresses into the client's own list, which bypasses the proxy.
+                HostProvider proxies = new StaticHostProvider(
+                        new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
+                provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
+                owner.log().requests().install(client);
+                Field closing = field(ClientCnxn.class, "closing");
+                owner.onStop(() -> {
+                    // Otherwise the client announces an expiry, and Curator opens another one.
+                    setTrue(closing, client);
+                    client.disconnect();
+                });
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("QuickReconnect does not fit this version of ZooKeeper's client.", e);
+        }
+    }
+
+    static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    private static void setTrue(Field flag, Object owner) {
+        try {
+            flag.setBoolean(owner, true);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public InetSocketAddress next(long spinDelay) {
+        if (++attempts > QUICK_ATTEMPTS) {
+            return proxies.next(spinDelay);
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MILLIS));
+        // The flag only suppresses the random sleep before a connection attempt.
+        setTrue(isFirstConnect, Thread.currentThread());
+        return proxies.next(0);
+    }
+
+    @Override
+    public void onConnected() {
+        attempts = 0;
+        proxies.onConnected();
+    }
+
+    @Override
+    public int size() {
+        return proxies.size();
+    }
+
+    @Override
+    public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress current) {
+        return proxies.updateServerList(servers, current);
+    }
+}

@@ -1,0 +1,79 @@
+package quorumbook.agent.worker;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import quorumbook.agent.protocol.ReportMessage;
+import quorumbook.agent.thread.Daemons;
+
+/**
+ * Sends the reports of one worker. Each waits for its acknowledgement, so that a trial can act between two lines of the
+ * learner's program.
+ */
+public final class ReportSender {
+    private static final BlockingQueue<byte[]> OUTBOX = new LinkedBlockingQueue<>();
+    private static final AtomicInteger LAST_NUMBER = new AtomicInteger();
+    private static final Map<Integer, Semaphore> AWAITED = new ConcurrentHashMap<>();
+    private static final ReportSender OF_THE_JVM = new ReportSender(0);
+
+    private final int instance;
+    // A program makes one report at a time. The lock guards sent.
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private int sent;
+    private volatile int returned;
+
+    ReportSender(int instance) {
+        this.instance = instance;
+    }
+
+    /** Starts the sending thread. A thread of the learner's could be stopped in the middle of a frame. */
+    public static void sendTo(Consumer<byte[]> channel) {
+        Daemons.start("quorumbook-reports", () -> {
+            try {
+                while (true) {
+                    channel.accept(OUTBOX.take());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /** Sends the report for the calling worker. */
+    public static void report(String what, String value) {
+        if (WorkerLogs.isCapturing()) {
+            ClientTrace.current().note("report", () -> what + " " + value);
+        }
+        WorkerInstance.ofCaller()
+                .map(WorkerInstance::reports)
+                .orElse(OF_THE_JVM)
+                .send(String.valueOf(what), String.valueOf(value));
+    }
+
+    public void send(String what, String value) {
+        int returnedBefore = returned;
+        lock.lock();
+        try {
+            int overlaps = sent - returnedBefore;
+            sent++;
+            int number = LAST_NUMBER.incrementAndGet();
+            Semaphore acknowledged = new Semaphore(0);
+            AWAITED.put(number, acknowledged);
+            OUTBOX.add(new ReportMessage(number, what, value, overlaps, instance).bytes());
+            acknowledged.acquireUninterruptibly();
+        } finally {
+            returned = sent;
+            lock.unlock();
+        }
+    }
+
+    public static void acknowledged(byte[] receipt) {
+        Optional.ofNullable(AWAITED.remove(ReportMessage.number(receipt))).ifPresent(Semaphore::release);
+    }
+}

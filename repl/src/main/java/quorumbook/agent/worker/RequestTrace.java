@@ -1,0 +1,94 @@
+package quorumbook.agent.worker;
+
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.LinkedBlockingDeque;
+import org.apache.zookeeper.proto.GetEphemeralsRequest;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.protocol.SentRequest;
+
+/**
+ * Notes which line of the learner's code queues each request of an instance's ZooKeeper clients, also through Curator. The client has
+ * no hook on the calling thread, so its queue is replaced by reflection.
+ */
+final class RequestTrace {
+    /** The proxy cuts longer paths, so they match no request anyway. */
+    private static final int MAX_PATH = 201;
+
+    // Guarded by this.
+    private final List<SentRequest> sent = new ArrayList<>();
+    /** Weak, since a packet holds its data. One that was collected has been answered. */
+    private final Map<String, WeakReference<Object>> lastPackets = new HashMap<>();
+
+    private boolean incomplete;
+
+    /** Call it on the client's send thread, which is the only one that takes from the queue. */
+    void install(Object client) throws ReflectiveOperationException {
+        Field queue = QuickReconnect.field(client.getClass(), "outgoingQueue");
+        Object socket = read(Thread.currentThread(), "clientCnxnSocket");
+        Field queueOfSocket =
+                QuickReconnect.field(Class.forName("org.apache.zookeeper.ClientCnxnSocket"), "outgoingQueue");
+        Collection<?> original = (Collection<?>) queue.get(client);
+        // ClientCnxn.queuePacket holds this lock, and reads the field again inside it.
+        synchronized (original) {
+            TracingQueue tracing = new TracingQueue();
+            original.forEach(tracing::add);
+            queueOfSocket.set(socket, tracing);
+            queue.set(client, tracing);
+        }
+    }
+
+    /** None unless all are known, because requests are matched by their position. */
+    synchronized List<SentRequest> all() {
+        return incomplete ? List.of() : List.copyOf(sent);
+    }
+
+    private synchronized void queued(Object packet) {
+        incomplete |= sent.size() == SentRequest.MAX_COUNT;
+        if (incomplete) {
+            return;
+        }
+        try {
+            Object request = read(packet, "request");
+            if (request != null && read(packet, "requestHeader") instanceof RequestHeader header) {
+                String path = path(request);
+                WeakReference<Object> last = lastPackets.put(path, new WeakReference<>(packet));
+                Object earlier = last == null ? null : last.get();
+                boolean overlaps = earlier != null && Boolean.FALSE.equals(read(earlier, "finished"));
+                sent.add(new SentRequest(header.getType(), path, overlaps, LearnerFrames.innermost()));
+            }
+        } catch (ReflectiveOperationException e) {
+            incomplete = true;
+        }
+    }
+
+    private static String path(Object request) throws ReflectiveOperationException {
+        try {
+            String path =
+                    String.valueOf(read(request, request instanceof GetEphemeralsRequest ? "prefixPath" : "path"));
+            return path.substring(0, Math.min(MAX_PATH, path.length()));
+        } catch (NoSuchFieldException e) {
+            return "";
+        }
+    }
+
+    private static @Nullable Object read(Object owner, String field) throws ReflectiveOperationException {
+        return QuickReconnect.field(owner.getClass(), field).get(owner);
+    }
+
+    private final class TracingQueue extends LinkedBlockingDeque<Object> {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public boolean add(Object packet) {
+            queued(packet);
+            return super.add(packet);
+        }
+    }
+}

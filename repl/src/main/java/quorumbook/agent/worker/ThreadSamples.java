@@ -1,0 +1,53 @@
+package quorumbook.agent.worker;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.protocol.ClientActivity.ThreadSample;
+
+/** Finds where the threads of a worker are in the learner's code. */
+final class ThreadSamples {
+    private ThreadSamples() {}
+
+    /** @param instance 0 for a program that has the JVM to itself */
+    static List<ThreadSample> of(int instance) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> instance == 0
+                        || WorkerInstance.of(thread.getKey())
+                                .filter(owner -> owner.id() == instance)
+                                .isPresent())
+                .sorted(Comparator.comparing(
+                        thread -> !thread.getKey().getName().equals("main")))
+                .flatMap(thread -> sample(List.of(thread.getValue())).stream())
+                .distinct()
+                .limit(ClientActivity.MAX_THREADS)
+                .toList();
+    }
+
+    /** Empty also for a thread in {@code report}, where the lab holds it. */
+    private static Optional<ThreadSample> sample(List<StackTraceElement> stack) {
+        List<StackTraceElement> called =
+                stack.stream().takeWhile(frame -> !LearnerFrames.isOwn(frame)).toList();
+        if (called.size() == stack.size()
+                || called.stream().anyMatch(frame -> frame.getClassName().equals(ReportSender.class.getName()))) {
+            return Optional.empty();
+        }
+        return Optional.of(new ThreadSample(
+                called.isEmpty() ? "" : name(called.get(called.size() - 1)),
+                stack.stream()
+                        .filter(LearnerFrames::isOwn)
+                        .limit(ClientActivity.MAX_FRAMES)
+                        .toList()));
+    }
+
+    private static String name(StackTraceElement frame) {
+        String type = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
+        if (frame.getClassName().startsWith("quorumbook.agent.")) {
+            return type.matches("(Traced|AckTracking).*")
+                    ? type.replaceFirst("Traced|AckTracking", "Kafka") + "." + frame.getMethodName()
+                    : "";
+        }
+        return (type.startsWith("Future") ? "Future" : type) + "." + frame.getMethodName();
+    }
+}

@@ -1,0 +1,91 @@
+package quorumbook.agent.worker;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.agent.protocol.ClientActivity;
+import quorumbook.agent.protocol.LogBatch;
+import quorumbook.agent.protocol.LogEntry;
+import quorumbook.agent.protocol.LogTail;
+import quorumbook.agent.protocol.RemoteThrowable;
+import quorumbook.agent.protocol.SentRequest;
+
+/** What one worker has printed and thrown, until that is sent. Writing to it never waits for the workbook. */
+final class WorkerLog {
+    /** Enough for a line of the greatest length in any script. */
+    private static final int MAX_LINE_BYTES = 4 * LogEntry.MAX_TEXT;
+
+    private final int instance;
+    private final RequestTrace requests = new RequestTrace();
+    private final ClientTrace clients = new ClientTrace();
+    // Guarded by this.
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private LogTail unsent = new LogTail();
+    private long lineBegan;
+    private boolean closed;
+
+    WorkerLog(int instance) {
+        this.instance = instance;
+    }
+
+    RequestTrace requests() {
+        return requests;
+    }
+
+    ClientTrace clients() {
+        return clients;
+    }
+
+    synchronized void print(byte[] bytes, int from, int length) {
+        for (int index = from; index < from + length && !closed; index++) {
+            if (line.size() == 0) {
+                lineBegan = System.nanoTime();
+            }
+            if (bytes[index] == '\n') {
+                endLine();
+            } else if (line.size() < MAX_LINE_BYTES) {
+                line.write(bytes[index]);
+            }
+        }
+    }
+
+    private void endLine() {
+        unsent.add(new LogEntry(
+                lineBegan,
+                LogEntry.Kind.LINE,
+                line.toString(StandardCharsets.UTF_8).stripTrailing(),
+                Optional.empty()));
+        line.reset();
+    }
+
+    synchronized void threw(LogEntry.Kind kind, RemoteThrowable thrown) {
+        if (!closed) {
+            unsent.add(new LogEntry(System.nanoTime(), kind, "", Optional.of(thrown)));
+        }
+    }
+
+    /** What a program throws while it is being stopped is not its mistake. */
+    synchronized void close() {
+        closed = true;
+    }
+
+    /** Leaves an unfinished line. */
+    synchronized LogBatch takeLines() {
+        return take(false, List.of(), List.of());
+    }
+
+    synchronized LogBatch takeAll() {
+        if (line.size() > 0) {
+            endLine();
+        }
+        return take(true, requests.all(), closed ? List.of() : ThreadSamples.of(instance));
+    }
+
+    private LogBatch take(boolean fetched, List<SentRequest> sent, List<ClientActivity.ThreadSample> threads) {
+        LogTail taken = unsent;
+        unsent = new LogTail();
+        return new LogBatch(
+                instance, System.nanoTime(), fetched, taken.omitted(), taken.entries(), sent, clients.take(threads));
+    }
+}

@@ -1,0 +1,151 @@
+package quorumbook.agent.worker;
+
+import java.io.PrintStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import quorumbook.agent.protocol.LogBatch;
+import quorumbook.agent.protocol.LogEntry;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.RemoteThrowable;
+import quorumbook.agent.thread.Daemons;
+
+/**
+ * Directs output and exceptions to the log of the worker that caused them. A log is sent when it is fetched, and when the JVM exits.
+ * A worker that has the JVM to itself may be killed with it, so its log is also sent as it grows, up to a limit.
+ */
+public final class WorkerLogs {
+    private static final long PUSH_INTERVAL_MILLIS = 50;
+    private static final long MAX_PUSHED_BYTES = 16L << 20;
+    private static final int FRAME_COST = 1024;
+    private static final int MAX_STOPPED = 8;
+    private static final Pattern TASK_RUNNER = Pattern.compile(
+            "java\\.util\\.concurrent\\.(FutureTask|Executors\\$RunnableAdapter|CompletableFuture|ForkJoinTask\\$Adapted).*");
+    private static final WorkerLog OF_THE_JVM = new WorkerLog(0);
+    private static final Map<Integer, WorkerLog> LOGS = new ConcurrentHashMap<>(Map.of(0, OF_THE_JVM));
+
+    private static volatile Consumer<byte[]> channel = batch -> {};
+    private static volatile boolean capturing;
+    // Guarded by the class.
+    private static final Deque<Integer> STOPPED = new ArrayDeque<>();
+    private static long pushBudget;
+
+    private WorkerLogs() {}
+
+    public static void sendTo(Consumer<byte[]> sender) {
+        channel = sender;
+    }
+
+    private static void capture() {
+        if (!capturing) {
+            capturing = true;
+            PrintStream stream = new WorkerStream();
+            System.setOut(stream);
+            System.setErr(stream);
+            Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> threw(LogEntry.Kind.THREAD, thrown));
+        }
+    }
+
+    /** This JVM is one worker from now on. */
+    public static synchronized byte[] openForJvm() {
+        capture();
+        pushBudget = MAX_PUSHED_BYTES;
+        Daemons.start("quorumbook-log", () -> {
+            while (true) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PUSH_INTERVAL_MILLIS));
+                push();
+            }
+        });
+        return Payload.done();
+    }
+
+    static synchronized WorkerLog open(int instance) {
+        capture();
+        return LOGS.computeIfAbsent(instance, WorkerLog::new);
+    }
+
+    /** The log of a killed worker is fetched when its case ends, so the latest ones stay. */
+    static synchronized void close(int instance) {
+        Optional.ofNullable(LOGS.get(instance)).ifPresent(WorkerLog::close);
+        STOPPED.add(instance);
+        if (STOPPED.size() > MAX_STOPPED) {
+            LOGS.remove(STOPPED.remove());
+        }
+    }
+
+    /** Whether this JVM runs workers, and not the prompt's code. */
+    public static boolean isCapturing() {
+        return capturing;
+    }
+
+    /** Whether what is printed to that stream goes to the workers' logs. */
+    public static boolean captures(PrintStream stream) {
+        return stream instanceof WorkerStream;
+    }
+
+    static WorkerLog current() {
+        return WorkerInstance.ofCaller()
+                .or(WorkerInstance::ofThread)
+                .map(WorkerInstance::log)
+                .orElse(OF_THE_JVM);
+    }
+
+    public static void threw(LogEntry.Kind kind, Throwable thrown) {
+        if (capturing) {
+            try {
+                current().threw(kind, LearnerFrames.only(RemoteThrowable.of(thrown)));
+            } catch (OutOfMemoryError e) {
+                // The program must end as it would without a log.
+                return;
+            }
+        }
+    }
+
+    /** Records an error that a library has logged, if it passed through the learner's code. */
+    public static void loggedByLibrary(Throwable thrown) {
+        if (LearnerFrames.areIn(RemoteThrowable.of(thrown))) {
+            threw(LogEntry.Kind.CALLBACK, thrown);
+        }
+    }
+
+    /** The learner's methods are instrumented to call this when they end with an exception. */
+    public static void leaving(Exception thrown) {
+        // The first two frames are this method and the learner's.
+        boolean endsTask = StackWalker.getInstance()
+                .walk(frames -> frames.skip(2)
+                        .limit(1)
+                        .anyMatch(frame ->
+                                TASK_RUNNER.matcher(frame.getClassName()).matches()));
+        if (endsTask && !(thrown instanceof InterruptedException)) {
+            threw(LogEntry.Kind.TASK, thrown);
+        }
+    }
+
+    public static synchronized void push() {
+        if (pushBudget > 0) {
+            LogBatch batch = OF_THE_JVM.takeLines();
+            if (!batch.entries().isEmpty() || !batch.activity().isEmpty()) {
+                byte[] bytes = batch.bytes();
+                pushBudget -= bytes.length + FRAME_COST;
+                channel.accept(bytes);
+            }
+        }
+    }
+
+    public static synchronized void send(int instance) {
+        channel.accept(
+                LOGS.getOrDefault(instance, new WorkerLog(instance)).takeAll().bytes());
+    }
+
+    public static void sendAll() {
+        if (capturing) {
+            LOGS.keySet().forEach(WorkerLogs::send);
+        }
+    }
+}

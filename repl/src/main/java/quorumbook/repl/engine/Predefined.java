@@ -1,0 +1,134 @@
+package quorumbook.repl.engine;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.JavaWords;
+
+/**
+ * The Java that exists before the learner types any: imports, the variables {@code zk} and {@code admin}, and methods.
+ * Their implementations are in {@code quorumbook.agent}, and {@code Preloader} declares each when it is first needed.
+ */
+public final class Predefined {
+    public static final List<String> IMPORTS = imports(
+            "java.io.*",
+            "java.math.*",
+            "java.net.*",
+            "java.nio.file.*",
+            "java.time.Duration",
+            "java.util.*",
+            "java.util.concurrent.*",
+            "java.util.function.*",
+            "java.util.regex.*",
+            "java.util.stream.*",
+            "java.nio.charset.StandardCharsets");
+
+    public static final List<String> ZOOKEEPER_IMPORTS =
+            imports("org.apache.zookeeper.*", "org.apache.zookeeper.data.ACL", "org.apache.zookeeper.data.Stat");
+
+    public static final List<String> KAFKA_IMPORTS = imports(
+            "org.apache.kafka.clients.admin.*",
+            "org.apache.kafka.clients.consumer.*",
+            "org.apache.kafka.clients.producer.*",
+            "org.apache.kafka.common.*",
+            "org.apache.kafka.common.serialization.*");
+
+    public static final List<String> GIVEN =
+            List.of("String given(String name) { return quorumbook.agent.Given.value(name); }");
+
+    /** For programs that create their own clients. Each worker may be given other addresses. */
+    public static final List<String> ADDRESSES = List.of(
+            "String connectString() { return quorumbook.agent.Given.connectString(); }",
+            "String bootstrapServers() { return quorumbook.agent.Given.bootstrapServers(); }");
+
+    public static final List<String> REPORT = List.of(
+            "void report(String what) { quorumbook.agent.Reports.report(what, \"\"); }",
+            "void report(String what, Object value) {"
+                    + " quorumbook.agent.Reports.report(what, String.valueOf(value)); }");
+
+    private static final String PRODUCER = "org.apache.kafka.clients.producer.KafkaProducer<String, String> producer";
+    private static final String CONSUMER = "org.apache.kafka.clients.consumer.KafkaConsumer<String, String> consumer";
+    private static final String MORE = "java.util.Map<String, ?> more";
+
+    public static final List<String> KAFKA_METHODS = List.of(
+            PRODUCER + "() { return quorumbook.agent.GivenKafka.producer(java.util.Map.of()); }",
+            PRODUCER + "(" + MORE + ") { return quorumbook.agent.GivenKafka.producer(more); }",
+            CONSUMER + "(String group) { return quorumbook.agent.GivenKafka.consumer(group, java.util.Map.of()); }",
+            CONSUMER + "(String group, " + MORE + ") { return quorumbook.agent.GivenKafka.consumer(group, more); }");
+
+    public static final PredefinedVariable ZK = new PredefinedVariable(
+            "zk", "org.apache.zookeeper.ZooKeeper zk;", "zk = quorumbook.agent.GivenZooKeeper.open();");
+    public static final PredefinedVariable ADMIN = new PredefinedVariable(
+            "admin", "org.apache.kafka.clients.admin.Admin admin;", "admin = quorumbook.agent.GivenKafka.admin();");
+
+    public static final Set<String> NAMES =
+            Set.of("zk", "admin", "report", "given", "connectString", "bootstrapServers", "producer", "consumer");
+
+    /** Begins the ids that JShell gives to our snippets. The learner's have numbers. */
+    public static final String SNIPPET_ID_PREFIX = "s";
+
+    private static final Connections BOTH = new Connections("zookeeper", "kafka", Map.of());
+
+    private Predefined() {}
+
+    /** A variable that is declared early and gets its value when it is first mentioned, since a connection costs time. */
+    public record PredefinedVariable(String name, String declaration, String opening) {
+        /** Opens the client and assigns no snippet's variable. */
+        public PredefinedVariable forSourceFilesOnly() {
+            return new PredefinedVariable(name, declaration, "{" + opening.substring(opening.indexOf('=') + 1) + "}");
+        }
+
+        public boolean isMentionedIn(String source) {
+            return new JavaWords(source).contain(name);
+        }
+    }
+
+    /** All that can be declared for that cluster, in an order that compiles. */
+    public static List<String> declarations(Connections connections) {
+        List<String> all = new ArrayList<>(IMPORTS);
+        all.addAll(connections.hasZooKeeper() ? ZOOKEEPER_IMPORTS : List.of());
+        all.addAll(connections.hasKafka() ? KAFKA_IMPORTS : List.of());
+        all.addAll(connections.hasKafka() ? KAFKA_METHODS : List.of());
+        variables(connections).forEach(variable -> all.add(variable.declaration()));
+        Stream.of(GIVEN, ADDRESSES, REPORT).forEach(all::addAll);
+        return all;
+    }
+
+    /** The import declarations that snippets have on that cluster. */
+    public static List<String> importsFor(Connections connections) {
+        return declarations(connections).stream()
+                .filter(each -> each.startsWith("import "))
+                .toList();
+    }
+
+    public static List<String> allImports() {
+        return importsFor(BOTH);
+    }
+
+    /** The same names as static members, for source files. */
+    public static JavaFile workbookClass() {
+        return new JavaFile(
+                "Workbook.java",
+                declarations(BOTH).stream()
+                        .filter(each -> !each.startsWith("import "))
+                        .map(each -> "public static " + each)
+                        .collect(Collectors.joining("\n", "package quorumbook; public final class Workbook {", "}")));
+    }
+
+    /** The variables that a cluster of that shape has. */
+    public static List<PredefinedVariable> variables(Connections connections) {
+        Optional<PredefinedVariable> zk = connections.hasZooKeeper() ? Optional.of(ZK) : Optional.empty();
+        Optional<PredefinedVariable> admin = connections.hasKafka() ? Optional.of(ADMIN) : Optional.empty();
+        return Stream.of(zk, admin).flatMap(Optional::stream).toList();
+    }
+
+    private static List<String> imports(String... names) {
+        return Arrays.stream(names).map(name -> "import " + name + ";").toList();
+    }
+}

@@ -1,0 +1,38 @@
+package quorumbook.repl.engine.advice;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.repl.engine.result.CompileProblem;
+
+/** Resolves a class name that is ambiguous only because of the predefined imports. */
+final class AmbiguousImports {
+    private static final Pattern BOTH = Pattern.compile(
+            "both (?:class|interface|enum) (\\S+) in (\\S+) and (?:class|interface|enum) (\\S+) in (\\S+) match");
+    private static final Pattern TWO_TYPE_ARGUMENTS = Pattern.compile("\\w+\\s*<(?:[^<>,]|<(?:[^<>]|<[^<>]*+>)*+>)*+,");
+
+    private AmbiguousImports() {}
+
+    /**
+     * The single-type import that removes the problem. The learner's own import wins. Between two of ours, which is the case
+     * for {@code Consumer}, Kafka's has two type arguments and the JDK's has one.
+     */
+    static Optional<String> importFor(CompileProblem problem, List<String> ownImports) {
+        Matcher both = BOTH.matcher(problem.message());
+        if (!both.find()) {
+            return Optional.empty();
+        }
+        boolean ownsFirst = ownImports.contains("import " + both.group(2) + ".*;");
+        boolean ownsSecond = ownImports.contains("import " + both.group(4) + ".*;");
+        if (ownsFirst && ownsSecond) {
+            return Optional.empty();
+        }
+        boolean isKafkas = TWO_TYPE_ARGUMENTS
+                .matcher(problem.lineText().substring(problem.column() - 1))
+                .lookingAt();
+        boolean takesFirst =
+                ownsFirst || (!ownsSecond && isKafkas != both.group(2).startsWith("java."));
+        return Optional.of("import " + both.group(takesFirst ? 1 : 3) + ";");
+    }
+}

@@ -1,0 +1,60 @@
+package quorumbook.repl.engine.advice;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+
+/** Replaces javac's errors for the imports of a library that is not here with one message that lists those that are. */
+final class MissingLibraries {
+    private static final Pattern NO_PACKAGE = Pattern.compile("package (\\w+(?:\\.\\w+)?)\\S* does not exist");
+
+    /** The start of the package name in the snippet before, if that was such an import. */
+    private String previous = "";
+
+    Result explain(Result result) {
+        String before = previous;
+        previous = "";
+        if (!(result instanceof Result.Rejected rejected)
+                || !rejected.source().startsWith("import")
+                || rejected.problems().isEmpty()) {
+            return result;
+        }
+        CompileProblem problem = rejected.problems().get(0);
+        Matcher missing = NO_PACKAGE.matcher(problem.message());
+        if (!missing.matches()) {
+            return result;
+        }
+        previous = missing.group(1);
+        CompileProblem explained = problem.withMessage(withAdvice(problem.message()));
+        return new Result.Rejected(
+                rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
+    }
+
+    /** For a source file, whose other errors mostly follow from the missing library. */
+    static List<CompileProblem> explain(List<CompileProblem> errors) {
+        CompileProblem first = errors.get(0);
+        return first.isInAnImport() && NO_PACKAGE.matcher(first.message()).matches()
+                ? List.of(first.withMessage(withAdvice(first.message())))
+                : errors;
+    }
+
+    private static String withAdvice(String error) {
+        String libraries = Message.of(
+                "{0}\n{1}",
+                error,
+                "The libraries here are the JDK, ZooKeeper, Curator (framework and recipes), kafka-clients, H2 and slf4j.");
+        if (error.matches("package (?:org\\.apache\\.curator\\.test|org\\.testcontainers|\\S*kafka\\S*\\.test)\\b.*")) {
+            return Message.of(
+                    "{0}\n{1}",
+                    libraries, "You need no test server: connect to connectString() or bootstrapServers().");
+        }
+        return error.matches("package kafka\\.(?:javaapi|producer|consumer|admin)\\b.*")
+                ? Message.of(
+                        "{0}\n{1}",
+                        libraries, "KafkaProducer, KafkaConsumer and Admin have replaced the Scala clients.")
+                : libraries;
+    }
+}

@@ -1,0 +1,63 @@
+package quorumbook.repl.engine.advice;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+
+/** Adds the successor to javac's error about a client API that older tutorials use. */
+final class RemovedApis {
+    /** The patterns are searched for in the source line and in javac's message. */
+    private record Removed(String line, String error, String successor) {
+        boolean explains(CompileProblem problem) {
+            return Pattern.compile(error).matcher(problem.message()).find()
+                    && Pattern.compile(line).matcher(problem.lineText()).find();
+        }
+    }
+
+    private static final List<Removed> ALL = List.of(
+            new Removed(
+                    "\\.poll\\(",
+                    "(?:int|long|Integer|Long) cannot be converted to (?:java\\.time\\.)?Duration",
+                    "poll(Duration.ofMillis({0}))"),
+            new Removed("\\.close\\(.*TimeUnit", "Duration", "close(Duration.ofSeconds(5))"),
+            new Removed(
+                    "\\.committed\\(",
+                    "TopicPartition cannot be converted to|for committed\\(",
+                    "committed(Set.of(partition)).get(partition)"),
+            new Removed(
+                    "\\.sendOffsetsToTransaction\\(",
+                    "String cannot be converted to \\S*ConsumerGroupMetadata",
+                    "sendOffsetsToTransaction(offsets, consumer.groupMetadata())"),
+            new Removed("\\.alterConfigs\\(", "symbol: +method alterConfigs", "incrementalAlterConfigs(changes)"),
+            new Removed("\\.all\\(", "method all in class \\S*DescribeTopicsResult", "allTopicNames()"),
+            new Removed("(?i)(?:describe|delete)Topics", "symbol: +method values\\(", "topicNameValues()"));
+
+    private static final Pattern POLL_ARGUMENT = Pattern.compile("\\.poll\\(\\s*([\\w.]+)\\s*\\)");
+
+    private RemovedApis() {}
+
+    static Result explain(Result result) {
+        return result instanceof Result.Rejected rejected
+                ? new Result.Rejected(
+                        rejected.source(),
+                        rejected.problems().stream().map(RemovedApis::explain).toList(),
+                        rejected.lostVariable())
+                : result;
+    }
+
+    static CompileProblem explain(CompileProblem problem) {
+        Matcher poll = POLL_ARGUMENT.matcher(problem.lineText());
+        String millis = poll.find() ? poll.group(1) : "100";
+        return ALL.stream()
+                .filter(each -> each.explains(problem))
+                .findFirst()
+                .map(each -> Message.of(
+                        "Kafka 4 no longer has this form. Use {0}.",
+                        each.successor().replace("{0}", millis)))
+                .map(advice -> problem.withMessage(Message.of("{0}\n{1}", problem.message(), advice)))
+                .orElse(problem);
+    }
+}

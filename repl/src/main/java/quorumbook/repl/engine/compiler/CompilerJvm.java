@@ -1,0 +1,156 @@
+package quorumbook.repl.engine.compiler;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.launch.LifecycleLog;
+import quorumbook.repl.engine.launch.ProcessJvm;
+import quorumbook.repl.engine.shell.AgentLink;
+
+/** The workbook's end of a compiler JVM. It sends one request at a time, and kills the JVM if that takes too long. */
+final class CompilerJvm {
+    /** The processor time for one request. Ordinary code needs a hundredth of it. */
+    private static final Duration MAX_CPU = Duration.ofSeconds(10);
+    /** For a machine so busy that the request does not get its processor time. */
+    private static final Duration MAX_WALL_TIME = Duration.ofSeconds(90);
+
+    private static final long POLL_MILLIS = 200;
+    private static final long EXIT_MILLIS = 1_000;
+
+    private final ProcessJvm jvm;
+    private final LifecycleLog log;
+    private final DataInputStream in;
+    private final DataOutputStream out;
+    private volatile boolean ended;
+    private volatile boolean timedOut;
+    private volatile boolean killed;
+
+    CompilerJvm(ProcessJvm jvm) {
+        this.jvm = jvm;
+        this.log = LifecycleLog.started(LifecycleLog.Purpose.COMPILER, jvm);
+        this.in = new DataInputStream(new BufferedInputStream(jvm.output(), 1 << 16));
+        this.out = new DataOutputStream(new BufferedOutputStream(jvm.input(), 1 << 16));
+        DaemonThreads.start("compiler-stderr", this::drain);
+    }
+
+    /** One message from the compiler. */
+    record Reply(CompilerResponse response, byte[] content) {}
+
+    boolean isAlive() {
+        return !ended && jvm.isAlive();
+    }
+
+    /**
+     * Whether it ended through no fault of the source: the machine gave it too little processor time, or killed it for
+     * memory.
+     */
+    boolean wasStarved() {
+        return timedOut || killed;
+    }
+
+    /** The processor time that it has used so far. */
+    Duration cpu() {
+        return Duration.ofMillis(jvm.cpuMillis());
+    }
+
+    /**
+     * Sends a request, and passes the compiler's commands to the agent until the outcome arrives. The agent's time does
+     * not count.
+     *
+     * @return empty if the JVM ended instead
+     */
+    Optional<Reply> request(CompilerRequest request, byte[] content, AgentLink link) {
+        try {
+            out.writeByte(request.ordinal());
+            Wire.writeBytes(out, content);
+            out.flush();
+            while (true) {
+                Reply next = receive();
+                switch (next.response()) {
+                    case PERFORM -> reply(link.perform(next.content()));
+                    case LOAD -> reply(link.load(next.content()));
+                    case REPEAT -> link.repeatAfterRestart(next.content());
+                    default -> {
+                        return Optional.of(next);
+                    }
+                }
+            }
+        } catch (IOException e) {
+            killed = !ended && wasKilled();
+            kill(KillReason.STREAM_FAILED);
+            return Optional.empty();
+        }
+    }
+
+    private boolean wasKilled() {
+        try {
+            return jvm.awaitEnd(EXIT_MILLIS, TimeUnit.MILLISECONDS)
+                    && !jvm.end().seen();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void reply(byte[] content) throws IOException {
+        Wire.writeBytes(out, content);
+        out.flush();
+    }
+
+    private Reply receive() throws IOException {
+        CountDownLatch received = new CountDownLatch(1);
+        Duration before = cpu();
+        DaemonThreads.start("compiler-watch", () -> watch(received, before));
+        try {
+            CompilerResponse response = CompilerResponse.values()[in.readByte()];
+            return new Reply(response, Wire.readBytes(in));
+        } finally {
+            received.countDown();
+        }
+    }
+
+    private void watch(CountDownLatch received, Duration before) {
+        long end = System.nanoTime() + MAX_WALL_TIME.toNanos();
+        try {
+            while (!received.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                timedOut = System.nanoTime() > end;
+                if (timedOut || cpu().minus(before).compareTo(MAX_CPU) > 0) {
+                    kill(timedOut ? KillReason.REPLY_TIMEOUT : KillReason.LIMIT_EXCEEDED);
+                    return;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Discards standard error, so that the JVM never blocks on it, and then logs the exit. */
+    private void drain() {
+        try {
+            jvm.errors().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // Killing a process closes its streams.
+        }
+        try {
+            log.ended("ended with exit status " + jvm.end().status());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void kill(KillReason reason) {
+        log.ending(reason);
+        ended = true;
+        jvm.kill();
+    }
+}

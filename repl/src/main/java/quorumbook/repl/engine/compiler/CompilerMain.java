@@ -1,0 +1,135 @@
+package quorumbook.repl.engine.compiler;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.shell.AgentLink;
+import quorumbook.repl.engine.shell.Shell;
+
+/**
+ * The main class of a compiler JVM. It compiles untrusted code and runs none of it, so it may run out of memory or hang
+ * without harm. It serves one shell after the other, until its standard input ends.
+ */
+public final class CompilerMain implements AgentLink {
+    private final DataInputStream in =
+            new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 16));
+    private final DataOutputStream out =
+            new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16));
+    private Optional<Shell> session = Optional.empty();
+
+    private CompilerMain() {}
+
+    public static void main(String[] arguments) throws IOException {
+        new CompilerMain().serve();
+    }
+
+    private void serve() throws IOException {
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            byte[] content = Wire.readBytes(in);
+            try {
+                answer(CompilerRequest.values()[next], content);
+            } catch (NotRunnableException e) {
+                send(
+                        CompilerResponse.REFUSED,
+                        Payload.encode(reply -> Wire.writeText(reply, String.valueOf(e.getMessage()))));
+            } catch (RuntimeException | StackOverflowError e) {
+                send(CompilerResponse.BROKEN, Payload.stackTrace(e).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private void answer(CompilerRequest request, byte[] content) throws IOException, NotRunnableException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        answer(request, Payload.open(content), new DataOutputStream(bytes));
+        send(CompilerResponse.DONE, bytes.toByteArray());
+    }
+
+    private void answer(CompilerRequest request, DataInputStream arguments, DataOutputStream reply)
+            throws IOException, NotRunnableException {
+        switch (request) {
+            case OPEN -> {
+                session.ifPresent(Shell::close);
+                session = Optional.of(
+                        Shell.open(this, Wire.readText(arguments), Wire.readList(arguments, Wire::readText)));
+            }
+            case ANALYZE -> ShellCodec.piece(reply, shell().analyze(Wire.readText(arguments)));
+            case PRELOAD -> Wire.writeOptional(reply, shell().preload(Wire.readText(arguments)), ShellCodec::result);
+            case PRELOAD_EACH_TIME ->
+                Wire.writeOptional(reply, shell().preloadEachTime(Wire.readText(arguments)), ShellCodec::result);
+            case HAS_PRELOADED -> reply.writeBoolean(shell().hasPreloaded(Wire.readText(arguments)));
+            case DROP -> shell().drop(Wire.readText(arguments));
+            case EVALUATE ->
+                Wire.writeOptional(
+                        reply,
+                        shell().evaluate(Wire.readText(arguments), Wire.readText(arguments), arguments.readInt()),
+                        ShellCodec::result);
+            case RETRY_WAITING -> Wire.writeList(reply, shell().retryWaiting(), ShellCodec::result);
+            case CAPTURE -> ShellCodec.capture(reply, shell().capture(Wire.readText(arguments)));
+            case INITIALIZERS -> Wire.writeList(reply, shell().initializers(), Wire::writeBytes);
+            case UNFINISHED -> Wire.writeOptional(reply, shell().unfinished(Wire.readText(arguments)), Wire::writeText);
+            case COMPILE_ERROR ->
+                Wire.writeOptional(reply, shell().compileError(Wire.readText(arguments)), ShellCodec::result);
+            case VARIABLES -> Wire.writeList(reply, shell().variables(), ShellCodec::variable);
+            case SNIPPETS -> Wire.writeList(reply, shell().snippets(), Wire::writeText);
+            case SNIPPET_LINE ->
+                Wire.writeOptional(
+                        reply,
+                        shell().snippetLine(Wire.readText(arguments), arguments.readInt()),
+                        ShellCodec::snippetLine);
+            case CLOSE -> {
+                session.ifPresent(Shell::close);
+                session = Optional.empty();
+            }
+        }
+    }
+
+    private Shell shell() {
+        return session.orElseThrow(() -> new IllegalStateException("no session is open"));
+    }
+
+    @Override
+    public byte[] perform(byte[] command) {
+        return callAgent(CompilerResponse.PERFORM, command);
+    }
+
+    @Override
+    public byte[] load(byte[] load) {
+        return callAgent(CompilerResponse.LOAD, load);
+    }
+
+    @Override
+    public void repeatAfterRestart(byte[] invocation) {
+        try {
+            send(CompilerResponse.REPEAT, invocation);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private byte[] callAgent(CompilerResponse type, byte[] content) {
+        try {
+            send(type, content);
+            return Wire.readBytes(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void send(CompilerResponse type, byte[] content) throws IOException {
+        out.writeByte(type.ordinal());
+        Wire.writeBytes(out, content);
+        out.flush();
+    }
+}

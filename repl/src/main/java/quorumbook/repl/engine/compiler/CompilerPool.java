@@ -1,0 +1,71 @@
+package quorumbook.repl.engine.compiler;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.launch.ProcessJvm;
+import quorumbook.repl.engine.shell.AgentLink;
+import quorumbook.repl.engine.shell.Shell;
+
+/** Keeps compiler JVMs warm from one submission to the next. One that has failed is not reused. */
+public final class CompilerPool implements AutoCloseable {
+    private static final int HEAP_MEGABYTES = 192;
+
+    // Guarded by this.
+    private final Deque<CompilerJvm> idle = new ArrayDeque<>();
+    private boolean closed;
+
+    /** @param spec has the class path, and the launcher that records the compiler's failures and limits */
+    public Shell openShell(AgentLink link, JvmSpec spec, List<String> compilerOptions) {
+        RemoteShell shell = new RemoteShell(this, take(), link, spec.launcher());
+        shell.open(spec.joinedClassPath(), compilerOptions);
+        return shell;
+    }
+
+    private synchronized CompilerJvm take() {
+        while (!idle.isEmpty()) {
+            CompilerJvm warm = idle.removeLast();
+            if (warm.isAlive()) {
+                return warm;
+            }
+        }
+        try {
+            return new CompilerJvm(ProcessJvm.start(command()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(Texts.of("cannot start a JVM that compiles: {0}", e.getMessage()), e);
+        }
+    }
+
+    /** Call it when the JVM's shell is closed. */
+    synchronized void giveBack(CompilerJvm compiler) {
+        if (closed || !compiler.isAlive()) {
+            compiler.kill(KillReason.CLOSED);
+        } else {
+            idle.addLast(compiler);
+        }
+    }
+
+    private static List<String> command() {
+        Path java = JvmSpec.ownJavaHome().resolve("bin").resolve("java");
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-Xmx" + HEAP_MEGABYTES + "m"));
+        command.addAll(JvmSpec.COMMON_OPTIONS);
+        // After an OutOfMemoryError, the compiler's state cannot be trusted.
+        command.addAll(List.of("-XX:MaxMetaspaceSize=128m", "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), CompilerMain.class.getName()));
+        return command;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        idle.forEach(compiler -> compiler.kill(KillReason.CLOSED));
+        idle.clear();
+    }
+}

@@ -1,0 +1,22 @@
+package quorumbook.repl.engine.compiler;
+
+/** The requests to a compiler JVM. Each calls the method of {@code Shell} with that name. */
+enum CompilerRequest {
+    /** A new session: class path, a count, compiler options. */
+    OPEN,
+    ANALYZE,
+    PRELOAD,
+    PRELOAD_EACH_TIME,
+    HAS_PRELOADED,
+    DROP,
+    EVALUATE,
+    RETRY_WAITING,
+    CAPTURE,
+    INITIALIZERS,
+    UNFINISHED,
+    COMPILE_ERROR,
+    VARIABLES,
+    SNIPPETS,
+    SNIPPET_LINE,
+    CLOSE
+}

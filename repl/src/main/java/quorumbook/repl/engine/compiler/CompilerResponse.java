@@ -1,0 +1,17 @@
+package quorumbook.repl.engine.compiler;
+
+/** What a compiler JVM sends during a request: any number of commands for the agent, and then one outcome. */
+enum CompilerResponse {
+    /** A call of {@code AgentLink.perform}, which the workbook answers. */
+    PERFORM,
+    /** A call of {@code AgentLink.load}, which the workbook answers. */
+    LOAD,
+    /** A call of {@code AgentLink.repeatAfterRestart}, which has no answer. */
+    REPEAT,
+    /** The request's result. */
+    DONE,
+    /** The call cannot be run: with the reason. */
+    REFUSED,
+    /** The compiler has failed: with the stack trace. */
+    BROKEN
+}

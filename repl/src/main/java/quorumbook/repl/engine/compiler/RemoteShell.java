@@ -1,0 +1,231 @@
+package quorumbook.repl.engine.compiler;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.result.Result.Cause;
+import quorumbook.repl.engine.shell.AgentLink;
+import quorumbook.repl.engine.shell.CapturedCommands;
+import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.shell.Shell;
+import quorumbook.repl.engine.shell.Variable;
+import quorumbook.repl.engine.source.SnippetLine;
+
+/**
+ * A shell in a compiler JVM. After a limit is reached it compiles nothing more: the definitions are lost with the JVM,
+ * and a submission gets no second one.
+ */
+final class RemoteShell implements Shell {
+    /** For a whole submission. */
+    private static final Duration MAX_CPU = Duration.ofSeconds(40);
+
+    private static final int MAX_SOURCE_LENGTH = 128 * 1024;
+
+    private final CompilerPool compilers;
+    private final CompilerJvm compiler;
+    private final AgentLink link;
+    private final JvmLauncher launcher;
+    private final Duration cpuAtStart;
+    private boolean abandoned;
+
+    RemoteShell(CompilerPool compilers, CompilerJvm compiler, AgentLink link, JvmLauncher launcher) {
+        this.compilers = compilers;
+        this.compiler = compiler;
+        this.link = link;
+        this.launcher = launcher;
+        this.cpuAtStart = compiler.cpu();
+    }
+
+    void open(String classPath, List<String> compilerOptions) {
+        request(CompilerRequest.OPEN, out -> {
+            Wire.writeText(out, classPath);
+            Wire.writeList(out, compilerOptions, Wire::writeText);
+        });
+    }
+
+    @Override
+    public Piece analyze(String source) {
+        return text(CompilerRequest.ANALYZE, source, ShellCodec::piece)
+                .orElseGet(() -> new Piece(Completeness.UNKNOWN, Optional.of(source), ""));
+    }
+
+    /** After a limit, predefined snippets count as accepted, so that only the learner's own snippets report it. */
+    @Override
+    public Optional<Result> preload(String source) {
+        return text(CompilerRequest.PRELOAD, source, in -> Wire.readOptional(in, ShellCodec::result))
+                .orElse(Optional.empty());
+    }
+
+    @Override
+    public Optional<Result> preloadEachTime(String source) {
+        return text(CompilerRequest.PRELOAD_EACH_TIME, source, in -> Wire.readOptional(in, ShellCodec::result))
+                .orElse(Optional.empty());
+    }
+
+    @Override
+    public boolean hasPreloaded(String name) {
+        return text(CompilerRequest.HAS_PRELOADED, name, in -> in.readBoolean()).orElse(false);
+    }
+
+    @Override
+    public void drop(String name) {
+        text(CompilerRequest.DROP, name, in -> name);
+    }
+
+    @Override
+    public boolean dropOwn(String name) {
+        throw new UnsupportedOperationException("a submission cannot use /drop");
+    }
+
+    @Override
+    public Optional<Result> evaluate(String snippetSource, String whole, int offset) {
+        Optional<byte[]> reply = snippetSource.length() > MAX_SOURCE_LENGTH
+                ? abandon()
+                : request(CompilerRequest.EVALUATE, out -> {
+                    Wire.writeText(out, snippetSource);
+                    Wire.writeText(out, whole);
+                    out.writeInt(offset);
+                });
+        return reply.isPresent()
+                ? read(reply.get(), in -> Wire.readOptional(in, ShellCodec::result))
+                : Optional.of(new Result.Ended(snippetSource.strip(), Cause.COMPILATION, sentence(), false));
+    }
+
+    @Override
+    public List<Result> retryWaiting() {
+        return request(CompilerRequest.RETRY_WAITING, out -> {})
+                .map(reply -> read(reply, in -> Wire.readList(in, ShellCodec::result)))
+                .orElse(List.of());
+    }
+
+    @Override
+    public CapturedCommands capture(String source) throws NotRunnableException {
+        Optional<CompilerJvm.Reply> reply =
+                exchange(CompilerRequest.CAPTURE, Payload.encode(out -> Wire.writeText(out, source)));
+        if (reply.isEmpty()) {
+            throw new NotRunnableException(sentence());
+        }
+        if (reply.get().response() == CompilerResponse.REFUSED) {
+            throw new NotRunnableException(read(reply.get().content(), Wire::readText));
+        }
+        return read(reply.get().content(), ShellCodec::capture);
+    }
+
+    @Override
+    public List<byte[]> initializers() {
+        return request(CompilerRequest.INITIALIZERS, out -> {})
+                .map(reply -> read(reply, in -> Wire.readList(in, Wire::readBytes)))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<String> unfinished(String source) {
+        return text(CompilerRequest.UNFINISHED, source, in -> Wire.readOptional(in, Wire::readText))
+                .orElse(Optional.empty());
+    }
+
+    @Override
+    public Optional<Result> compileError(String call) {
+        return text(CompilerRequest.COMPILE_ERROR, call, in -> Wire.readOptional(in, ShellCodec::result))
+                .orElse(Optional.empty());
+    }
+
+    @Override
+    public List<Variable> variables() {
+        return request(CompilerRequest.VARIABLES, out -> {})
+                .map(reply -> read(reply, in -> Wire.readList(in, ShellCodec::variable)))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> snippets() {
+        return request(CompilerRequest.SNIPPETS, out -> {})
+                .map(reply -> read(reply, in -> Wire.readList(in, Wire::readText)))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<SnippetLine> snippetLine(String className, int line) {
+        return request(CompilerRequest.SNIPPET_LINE, out -> {
+                    Wire.writeText(out, className);
+                    out.writeInt(line);
+                })
+                .flatMap(reply -> read(reply, in -> Wire.readOptional(in, ShellCodec::snippetLine)));
+    }
+
+    @Override
+    public void close() {
+        request(CompilerRequest.CLOSE, out -> {});
+        compilers.giveBack(compiler);
+    }
+
+    private static String sentence() {
+        return Texts.of(
+                "What was to be compiled {0} ({1}); nothing more of this submission is compiled.",
+                ResourceLimit.COMPILATION.words(), ResourceLimit.COMPILATION);
+    }
+
+    private <T> Optional<T> text(CompilerRequest request, String text, Wire.Reader<T> reader) {
+        Optional<byte[]> reply =
+                text.length() > MAX_SOURCE_LENGTH ? abandon() : request(request, out -> Wire.writeText(out, text));
+        return reply.map(content -> read(content, reader));
+    }
+
+    private Optional<byte[]> request(CompilerRequest request, Payload.Fields fields) {
+        return exchange(request, Payload.encode(fields)).map(CompilerJvm.Reply::content);
+    }
+
+    private Optional<CompilerJvm.Reply> exchange(CompilerRequest request, byte[] content) {
+        if (abandoned) {
+            return Optional.empty();
+        }
+        Optional<CompilerJvm.Reply> reply = compiler.request(request, content, link);
+        boolean spent = compiler.cpu().minus(cpuAtStart).compareTo(MAX_CPU) > 0;
+        boolean broken =
+                reply.filter(each -> each.response() == CompilerResponse.BROKEN).isPresent();
+        if (broken) {
+            LoggerFactory.getLogger(RemoteShell.class)
+                    .error(
+                            "The compiler's JVM failed with {}",
+                            new String(reply.orElseThrow().content(), StandardCharsets.UTF_8));
+        }
+        // Code that crashes the compiler, such as an infinite type, counts as exceeding its limits.
+        if (reply.isEmpty() || broken || spent && request != CompilerRequest.CLOSE) {
+            return abandon();
+        }
+        return reply;
+    }
+
+    private <T> Optional<T> abandon() {
+        abandoned = true;
+        compiler.kill(KillReason.COMPILATION_FAILED);
+        if (compiler.wasStarved()) {
+            launcher.failed(
+                    "could not be told what to run: the machine does not have the time or the memory to compile it");
+        } else {
+            launcher.limitReached(ResourceLimit.COMPILATION);
+        }
+        return Optional.empty();
+    }
+
+    private static <T> T read(byte[] content, Wire.Reader<T> reader) {
+        try (DataInputStream in = Payload.open(content)) {
+            return reader.read(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package quorumbook.repl.engine.declaration;
+
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.util.TreeScanner;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import quorumbook.agent.SolutionObjects;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
+
+/**
+ * Finds the method that a check's call such as {@code join("/g", "a")} means: the latest one of that name, outside of classes
+ * or in a class. A class that another declaration uses is a helper, and is taken only if nothing else has the method.
+ *
+ * @param declarations the latest first
+ */
+public record CallTargets(List<Declaration> declarations) {
+
+    private record Invocation(String name, int arguments, int offset) {}
+
+    /**
+     * The call, with the class or object before each method that is a member of one.
+     *
+     * @throws NotRunnableException if no object can be created for an instance method
+     */
+    public String qualify(String call) throws NotRunnableException {
+        StringBuilder qualified = new StringBuilder(call);
+        for (Invocation invocation : invocationsLastFirst(call)) {
+            Optional<Declaration> target = target(invocation);
+            if (target.isPresent()) {
+
+                qualified.insert(invocation.offset(), receiver(target.get(), invocation));
+            }
+        }
+        return qualified.toString();
+    }
+
+    /** Whether the call means a class's method by that name. */
+    public boolean isInAClass(String method, String call) {
+        return invocationsLastFirst(call).stream()
+                .filter(each -> each.name().equals(method))
+                .flatMap(each -> target(each).stream())
+                .anyMatch(each -> each.kind() != Declaration.Kind.METHOD);
+    }
+
+    private Optional<Declaration> target(Invocation invocation) {
+        return declarations.stream().filter(each -> offers(each, invocation)).min(Comparator.comparing(this::isHelper));
+    }
+
+    /** A syntax error can hide a class's methods from the parser. */
+    private static boolean offers(Declaration declaration, Invocation invocation) {
+        return declaration.method(invocation.name(), invocation.arguments()).isPresent()
+                || (!declaration.errors().isEmpty()
+                        && JavaSources.of(declaration.input()).isPresent()
+                        && new JavaWords(declaration.input()).contain(invocation.name()));
+    }
+
+    private boolean isHelper(Declaration type) {
+        return type.kind() != Declaration.Kind.METHOD
+                && declarations.stream()
+                        .filter(other ->
+                                other.errors().isEmpty() && !other.input().equals(type.input()))
+                        .filter(other -> declarations.stream()
+                                .noneMatch(version -> version.input().equals(other.input())
+                                        && version.name().equals(type.name())))
+                        .anyMatch(other -> new JavaWords(other.input()).contain(type.name()));
+    }
+
+    /** The errors of the latest version of what the call would run. Ask this before {@link #qualify}. */
+    public Optional<Result> compileError(String call) {
+        return invocationsLastFirst(call).stream()
+                .flatMap(each -> target(each).stream())
+                .flatMap(target -> target.errors().isEmpty() ? brokenDependency(target).stream() : Stream.of(target))
+                .findFirst()
+                .map(broken -> new Result.Rejected(broken.input(), broken.errors(), Optional.empty()));
+    }
+
+    /** A failed newer version of something that the target uses. Source files cannot use snippets. */
+    private Optional<Declaration> brokenDependency(Declaration target) {
+        List<Definition> usable = declarations.stream()
+                .filter(each -> each.errors().isEmpty()
+                        && (JavaSources.of(target.input()).isEmpty()
+                                || each.input().equals(target.input())))
+                .map(each -> new Definition(each.input(), List.of(each.name())))
+                .toList();
+        List<Definition> used = Definition.usedBy(target.input(), usable);
+        return declarations.stream()
+                .filter(each -> !each.errors().isEmpty())
+                .filter(each -> used.stream().anyMatch(old -> old.names().contains(each.name())))
+                .filter(each -> each.kind() != Declaration.Kind.METHOD
+                        || declarations.stream()
+                                .anyMatch(old ->
+                                        old.errors().isEmpty() && old.methods().equals(each.methods())))
+                .findFirst();
+    }
+
+    private static String receiver(Declaration target, Invocation invocation) throws NotRunnableException {
+        if (target.kind() == Declaration.Kind.METHOD) {
+            return "";
+        }
+        if (target.method(invocation.name(), invocation.arguments())
+                .orElseThrow()
+                .isStatic()) {
+            return target.name() + ".";
+        }
+        if (target.kind() != Declaration.Kind.INSTANTIABLE_TYPE) {
+            throw new NotRunnableException(Message.of(
+                    "{0} is not static, so {1} must be a class with a constructor without parameters",
+                    invocation.name(), target.name()));
+        }
+        return SolutionObjects.class.getName() + ".of(" + target.name() + ".class).";
+    }
+
+    private static List<Invocation> invocationsLastFirst(String call) {
+        String asExpression = "{ Object value = ";
+        String prefix = ParsedMembers.of(asExpression + call + "\n;}").hasErrors() ? "{" : asExpression;
+        ParsedMembers parsed = ParsedMembers.of(prefix + call + "\n;}");
+        List<Invocation> found = new ArrayList<>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
+                if (tree.getMethodSelect() instanceof IdentifierTree method
+                        && !Predefined.NAMES.contains(method.getName().toString())) {
+                    found.add(new Invocation(
+                            method.getName().toString(),
+                            tree.getArguments().size(),
+                            parsed.start(method) - prefix.length()));
+                }
+                return super.visitMethodInvocation(tree, null);
+            }
+        }.scan(parsed.unit(), null);
+        found.sort(Comparator.comparingInt(Invocation::offset).reversed());
+        return found;
+    }
+}

@@ -1,0 +1,89 @@
+package quorumbook.repl.engine.declaration;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.MainMethod;
+
+/** The learner's inputs in the order in which they were last entered, with the errors of those that did not compile. */
+public final class DeclarationLog {
+    private final Map<String, List<CompileProblem>> errors = new LinkedHashMap<>();
+
+    /** Filled on demand, so that a snippet costs no extra parsing. */
+    private final Map<String, List<Declaration>> parsed = new HashMap<>();
+
+    private boolean errorWasJustShown;
+
+    public void add(String input, Result result) {
+        List<CompileProblem> problems = result instanceof Result.Rejected rejected
+                ? rejected.problems().stream().filter(CompileProblem::isError).toList()
+                : List.of();
+        errorWasJustShown |= !problems.isEmpty();
+        parsed.remove(input);
+        errors.remove(input);
+        errors.put(input, problems);
+    }
+
+    public boolean forgetErrorsOf(String name) {
+        return errors.keySet()
+                .removeAll(current(List.of()).stream()
+                        .filter(each -> each.name().equals(name))
+                        .map(Declaration::input)
+                        .toList());
+    }
+
+    public void moveToEnd(String input) {
+        Optional.ofNullable(errors.remove(input)).ifPresent(problems -> errors.put(input, problems));
+    }
+
+    public Comparator<String> oldestFirst() {
+        return Comparator.comparingInt(List.copyOf(errors.keySet())::indexOf);
+    }
+
+    /** The declarations that still hold, and the failed ones that no later one has corrected. The latest comes first. */
+    private List<Declaration> current(List<String> active) {
+        List<Declaration> current = new ArrayList<>();
+        errors.forEach((input, problems) -> {
+            if (input.contains("{") && (active.contains(input) || !problems.isEmpty())) {
+                List<Declaration> next = parsed.computeIfAbsent(input, key -> Declaration.in(input, problems));
+                Set<String> corrected = current.stream()
+                        .filter(old -> !old.errors().isEmpty()
+                                && next.stream().anyMatch(each -> each.name().equals(old.name())))
+                        .map(Declaration::input)
+                        .collect(Collectors.toSet());
+                current.removeIf(old -> corrected.contains(old.input()));
+                current.addAll(0, next);
+            }
+        });
+        return current;
+    }
+
+    /** @param active the inputs that still hold */
+    public CallTargets targets(List<String> active) {
+        return new CallTargets(current(active));
+    }
+
+    /** Refuses to run the {@code main} of a class whose latest version did not compile. It does not repeat a fresh error. */
+    public Optional<Result> refuseMain(String snippet, Supplier<List<String>> active) {
+        Optional<MainMethod.Call> call = MainMethod.Call.of(snippet);
+        if (call.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isSilent = errorWasJustShown;
+        errorWasJustShown = false;
+        return current(active.get()).stream()
+                .filter(each -> each.name().equals(call.get().topLevelType())
+                        && !each.errors().isEmpty())
+                .findFirst()
+                .map(broken -> new Result.Rejected(snippet, isSilent ? List.of() : broken.errors(), Optional.empty()));
+    }
+}

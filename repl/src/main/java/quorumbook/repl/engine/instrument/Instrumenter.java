@@ -1,0 +1,53 @@
+package quorumbook.repl.engine.instrument;
+
+import java.io.DataInputStream;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Type;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.Wire;
+
+/** Rewrites the learner's classes on their way to a JVM. */
+public final class Instrumenter {
+    private Instrumenter() {}
+
+    /** For the JVM of snippets, where Ctrl-C closes what a program has opened. */
+    public static byte[] forSnippets(byte[] command) {
+        return apply(command, (next, type) -> new ResourceTracking(next));
+    }
+
+    /** For a worker, which can be stopped at any point, and whose exceptions and client calls are recorded. */
+    public static byte[] forWorkers(byte[] command) {
+        return apply(command, (next, type) -> new StopChecks(new ExceptionProbes(new ClientTracing(next)), type));
+    }
+
+    /** Instruments the classes of a command that loads some, and returns any other command unchanged. */
+    private static byte[] apply(byte[] command, BiFunction<ClassVisitor, Type, ClassVisitor> visitor) {
+        if (command[0] != CommandType.LOAD.ordinal() && command[0] != CommandType.LOAD_SOURCES.ordinal()) {
+            return command;
+        }
+        return Payload.of(CommandType.values()[command[0]], out -> {
+            DataInputStream in = Payload.open(command);
+            in.skipNBytes(1);
+            Map<String, byte[]> classes = Wire.readClasses(in);
+            classes.replaceAll((name, classFile) -> instrument(classFile, visitor));
+            Wire.writeClasses(out, classes);
+        });
+    }
+
+    private static byte[] instrument(byte[] classFile, BiFunction<ClassVisitor, Type, ClassVisitor> visitor) {
+        try {
+            ClassReader reader = new ClassReader(classFile);
+            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+            reader.accept(visitor.apply(new PortableCallSites(writer), Type.getObjectType(reader.getClassName())), 0);
+            return writer.toByteArray();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            // The JDK is newer than ASM, or a method became too large. The class works as it is.
+            return classFile;
+        }
+    }
+}

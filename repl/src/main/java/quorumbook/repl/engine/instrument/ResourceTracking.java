@@ -1,0 +1,76 @@
+package quorumbook.repl.engine.instrument;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import quorumbook.agent.instrument.ProgramResources;
+
+/** Makes the learner's classes tell {@link ProgramResources} of each client, executor and shutdown hook that they create. */
+final class ResourceTracking extends ClassVisitor {
+    private static final Set<String> CONSTRUCTED = Set.of(
+            "org/apache/kafka/clients/consumer/KafkaConsumer",
+            "org/apache/kafka/clients/consumer/KafkaShareConsumer",
+            "org/apache/kafka/clients/producer/KafkaProducer",
+            "org/apache/zookeeper/ZooKeeper",
+            "org/apache/zookeeper/admin/ZooKeeperAdmin",
+            "java/util/concurrent/ThreadPoolExecutor",
+            "java/util/concurrent/ScheduledThreadPoolExecutor",
+            "java/util/Timer");
+
+    private static final Pattern FACTORY =
+            Pattern.compile("org/apache/kafka/clients/admin/\\w*Admin(?:Client)?\\.create"
+                    + "|org/apache/curator/framework/CuratorFrameworkFactory(?:\\.newClient|\\$Builder\\.build)"
+                    + "|java/util/concurrent/Executors\\.new\\w+");
+
+    ResourceTracking(ClassVisitor next) {
+        super(Opcodes.ASM9, next);
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+        return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
+            /** A constructor call without a {@code new} before it is {@code super(…)}. */
+            private int uninitialized;
+
+            @Override
+            public void visitTypeInsn(int opcode, String type) {
+                if (opcode == Opcodes.NEW && CONSTRUCTED.contains(type)) {
+                    uninitialized++;
+                }
+                super.visitTypeInsn(opcode, type);
+            }
+
+            @Override
+            public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {
+                if (owner.equals("java/lang/Runtime") && method.equals("addShutdownHook")) {
+                    trackTopOfStack();
+                }
+                super.visitMethodInsn(opcode, owner, method, type, isInterface);
+                boolean constructs = method.equals("<init>") && CONSTRUCTED.contains(owner);
+                if (constructs && uninitialized == 0) {
+                    visitVarInsn(Opcodes.ALOAD, 0);
+                    trackTopOfStack();
+                    visitInsn(Opcodes.POP);
+                } else if (constructs) {
+                    uninitialized--;
+                    trackTopOfStack();
+                } else if (FACTORY.matcher(owner + "." + method).matches()) {
+                    trackTopOfStack();
+                }
+            }
+
+            private void trackTopOfStack() {
+                visitInsn(Opcodes.DUP);
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(ProgramResources.class),
+                        "track",
+                        "(Ljava/lang/Object;)V",
+                        false);
+            }
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package quorumbook.repl.engine.javadoc;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import jdk.jshell.SourceCodeAnalysis;
+import jdk.jshell.SourceCodeAnalysis.Documentation;
+
+/** Looks up the documentation at one cursor position, from JShell and from the libraries' sources. */
+public final class JavadocLookup {
+    /** The rows that a small screen has above the prompt. */
+    private static final int ROWS = 20;
+
+    private static final int COLUMNS = 76;
+    /** In characters. */
+    private static final int MAX_TEXT = 900;
+
+    private final SourceCodeAnalysis analysis;
+    private final SourceJars sources;
+    private final Map<String, String> fullNames = new HashMap<>();
+
+    public JavadocLookup(SourceCodeAnalysis analysis, List<Path> libraries) {
+        this.analysis = analysis;
+        this.sources = SourceJars.of(libraries);
+    }
+
+    /** Overloads whose texts have the same first line share one entry, with the text of the first. */
+    public List<JavadocEntry> at(String source, int cursor) {
+        List<JavadocEntry> each = analysis.documentation(source, cursor, true).stream()
+                .map(this::explanation)
+                .toList();
+        List<JavadocEntry> all = merged(each, text -> text.lines().findFirst().orElse(""));
+        int room = roomForText(all);
+        return merged(all.stream().map(one -> one.within(room)).toList(), text -> text.replace(JavadocText.MORE, ""));
+    }
+
+    private JavadocEntry explanation(Documentation known) {
+        return new JavadocEntry(
+                List.of(known.signature()),
+                javadoc(known).map(JavadocText::plain).orElse(""));
+    }
+
+    private static List<JavadocEntry> merged(List<JavadocEntry> all, UnaryOperator<String> key) {
+        Map<String, JavadocEntry> byKey = new LinkedHashMap<>();
+        all.forEach(each -> byKey.merge(key.apply(each.text()), each, JavadocEntry::and));
+        return List.copyOf(byKey.values());
+    }
+
+    /** The characters that the signatures leave for each entry's text. */
+    private static int roomForText(List<JavadocEntry> all) {
+        int rows = all.stream()
+                .flatMap(each -> each.signatures().stream())
+                .mapToInt(signature -> signature.length() / COLUMNS + 1)
+                .sum();
+        return Math.min(MAX_TEXT, (ROWS - rows) * COLUMNS) / Math.max(1, all.size());
+    }
+
+    /** JShell finds only the JDK's Javadoc, and only if the JDK's sources are installed. */
+    private Optional<String> javadoc(Documentation known) {
+        return Optional.ofNullable(known.javadoc())
+                .or(() -> Signature.of(known.signature())
+                        .map(each -> each.in(fullNames.computeIfAbsent(each.type(), this::fullName)))
+                        .flatMap(sources::javadoc));
+    }
+
+    /** JShell leaves out a package that is imported, except where the class itself is asked for. */
+    private String fullName(String type) {
+        return analysis.documentation(type, type.length(), false).stream()
+                .findFirst()
+                .map(each -> Signature.withoutTypeArguments(each.signature()))
+                .orElse(type);
+    }
+}

@@ -1,0 +1,99 @@
+package quorumbook.repl.engine.javadoc;
+
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Converts the description of a Javadoc comment to plain text, without its block tags. */
+final class JavadocText {
+    /** Ends a text that was shortened. */
+    static final String MORE = " …";
+
+    private static final Pattern FIRST_TAG = Pattern.compile("(?m)^\\s*@(?=[a-z])");
+    private static final Pattern INLINE_TAG = Pattern.compile("\\{@(\\w+)\\s*((?:[^{}]++|\\{[^{}]*})*+)}");
+    private static final Pattern LINK = Pattern.compile("([^\\s(]+(?:\\([^)]*\\))?)\\s*(.*)", Pattern.DOTALL);
+    private static final Pattern NEXT_SENTENCE = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu})");
+
+    private JavadocText() {}
+
+    /** A line for each paragraph and each row of an example, and an empty one between two paragraphs. */
+    static String plain(String javadoc) {
+        String[] parts = FIRST_TAG.split(javadoc, 3);
+        // Many accessors have only a @return tag.
+        boolean onlyReturns = parts[0].isBlank() && parts.length > 1 && parts[1].startsWith("return ");
+        String description = onlyReturns ? parts[1].substring("return ".length()) : parts[0];
+        StringBuilder text = new StringBuilder();
+        String[] proseAndExamples = description.split("(?i)</?pre>");
+        for (int i = 0; i < proseAndExamples.length; i++) {
+            text.append(i % 2 == 0 ? prose(proseAndExamples[i]) : "\n\n" + example(proseAndExamples[i]) + "\n\n");
+        }
+        return characters(text.toString());
+    }
+
+    private static String prose(String html) {
+        return INLINE_TAG
+                .matcher(html)
+                .replaceAll(JavadocText::words)
+                .replaceAll("\\s+", " ")
+                .replaceAll("(?i) ?<li> ?", "\n- ")
+                .replaceAll("(?i) ?<br ?/?> ?", "\n")
+                .replaceAll("(?i) ?</?(?:p|[uod]l|h\\d|blockquote|table|tr)\\b[^>]*> ?", "\n\n")
+                .replaceAll("<[^>]+>", "");
+    }
+
+    private static String example(String html) {
+        return html.replaceAll("(?s)^\\s*\\{@code(.*)}\\s*$", "$1")
+                .replaceAll("</?[a-z][^>]*>", "")
+                .stripIndent()
+                .strip();
+    }
+
+    private static String words(MatchResult tag) {
+        String content = tag.group(2);
+        String words = switch (tag.group(1)) {
+            case "link", "linkplain" -> linked(content);
+            case "return" -> "Returns " + content + ".";
+            default -> content.replace("<", "&lt;").replace(">", "&gt;");
+        };
+        return words.replace("\\", "\\\\").replace("$", "\\$");
+    }
+
+    /** The link's label, or else its target without the package. */
+    private static String linked(String content) {
+        Matcher link = LINK.matcher(content);
+        if (!link.matches()) {
+            return content;
+        }
+        String called = link.group(2);
+        return called.isBlank()
+                ? link.group(1)
+                        .replaceAll("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])", "")
+                        .replaceAll("^#", "")
+                        .replace('#', '.')
+                : called;
+    }
+
+    private static String characters(String text) {
+        return text.replace("&lt;", "<")
+                .replace("&gt;", ">")
+                .replace("&quot;", "\"")
+                .replace("&nbsp;", " ")
+                .replace("&mdash;", "-")
+                .replace("&amp;", "&")
+                .replaceAll("\\s*\n\\s*\n\\s*", "\n\n")
+                .strip();
+    }
+
+    /** The sentences that fit in {@code room} characters, and at least the first. */
+    static String shortened(String text, int room) {
+        if (text.length() <= room) {
+            return text;
+        }
+        Matcher next = NEXT_SENTENCE.matcher(text);
+        int end = text.length();
+        while (next.find() && (next.start() <= room || end == text.length())) {
+            end = next.start();
+        }
+        return end == text.length() ? text : text.substring(0, end) + MORE;
+    }
+}

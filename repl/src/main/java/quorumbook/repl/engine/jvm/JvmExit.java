@@ -1,0 +1,63 @@
+package quorumbook.repl.engine.jvm;
+
+import java.util.Optional;
+import quorumbook.agent.jvm.Agent;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.text.Texts;
+
+/**
+ * How a JVM ended.
+ *
+ * @param status its exit status, 128 + n when signal n ended it
+ * @param started whether it came up at all
+ * @param orderly whether its shutdown hooks ran, as they do on {@code System.exit} but not on a kill or a crash
+ * @param stderr the end of what the JVM itself wrote on standard error
+ * @param limit the limit that it exceeded, if it was killed for that
+ * @param killedExternally whether something other than the workbook or the JVM itself killed it
+ */
+public record JvmExit(
+        int status,
+        boolean started,
+        boolean orderly,
+        String stderr,
+        Optional<ResourceLimit> limit,
+        boolean killedExternally) {
+    private static final int KILLED = 128 + 9;
+    private static final int ABORTED = 128 + 6;
+
+    public boolean killed() {
+        return status == KILLED;
+    }
+
+    /** Whether a signal ended it, as far as the status tells. */
+    public boolean signalled() {
+        return status > 128;
+    }
+
+    public boolean outOfMemory() {
+        return status == Agent.OUT_OF_MEMORY && !orderly;
+    }
+
+    /** What happened, as the end of a sentence that begins with the JVM's name. */
+    public String inWords() {
+        if (limit.isPresent()) {
+            return Texts.of("{0} and was ended ({1})", limit.get().words(), limit.get());
+        }
+        if (!started) {
+            return Texts.of("did not start (exit status {0}): {1}", status, stderr.strip());
+        }
+        if (orderly) {
+            return Texts.of("ended by System.exit({0})", status);
+        }
+        if (outOfMemory()) {
+            return "ran out of memory";
+        }
+        if (killed() && killedExternally) {
+            return "was killed from outside (SIGKILL)";
+        }
+        if (status == ABORTED) {
+            return "crashed (SIGABRT)";
+        }
+        return Texts.of("ended with exit status {0}{1}", status, stderr.isBlank() ? "" : ": " + stderr.strip());
+    }
+}

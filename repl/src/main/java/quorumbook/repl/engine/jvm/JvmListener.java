@@ -1,0 +1,35 @@
+package quorumbook.repl.engine.jvm;
+
+import java.util.Optional;
+import quorumbook.agent.protocol.InstanceResult;
+import quorumbook.agent.protocol.LogBatch;
+import quorumbook.agent.protocol.ReportMessage;
+
+/**
+ * Receives what a JVM sends apart from its replies. A method must not wait for the JVM. By default, standard input is empty and
+ * everything else is ignored.
+ */
+public interface JvmListener {
+    default void out(String text) {}
+
+    default void err(String text) {}
+
+    /** The next line of standard input, without its terminator; empty at the end of input. May block. */
+    default Optional<String> line() {
+        return Optional.empty();
+    }
+
+    default void event(String sentence) {}
+
+    /** The learner's code waits until this returns. May block. */
+    default void report(ReportMessage report) {}
+
+    /** The JVM has ended while no command was waiting for its reply. */
+    default void ended(JvmExit exit) {}
+
+    /** A call has ended in an instance. Only the JVMs of a fault search have instances. */
+    default void result(InstanceResult result) {}
+
+    /** Only the JVMs of workers have logs. */
+    default void log(LogBatch batch) {}
+}

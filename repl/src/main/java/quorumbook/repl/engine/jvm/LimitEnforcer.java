@@ -1,0 +1,103 @@
+package quorumbook.repl.engine.jvm;
+
+import java.util.Optional;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.Frame;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.JvmLimits;
+
+/** Counts what a JVM sends, and kills it at the first limit that it exceeds. */
+final class LimitEnforcer {
+    /** In bytes. Every frame other than printed text costs work, however short it is. */
+    private static final int FRAME_COST = 1024;
+
+    /** The agent sends far less, however much a worker prints. */
+    private static final long MAX_LOG_BYTES = 64L << 20;
+
+    private final JvmLauncher launcher;
+    private final JvmLimits limits;
+    private final Runnable kill;
+    // Used only by the thread that reads frames.
+    private long outputBytes;
+    private long logBytes;
+    // Used only by the thread that reads standard error.
+    private long stderrBytes;
+    private volatile Optional<ResourceLimit> limit = Optional.empty();
+    private volatile boolean disabled;
+
+    /** @param kill ends the JVM at once */
+    LimitEnforcer(JvmLauncher launcher, Runnable kill) {
+        this.launcher = launcher;
+        this.limits = launcher.limits();
+        this.kill = kill;
+    }
+
+    JvmLimits limits() {
+        return limits;
+    }
+
+    /** Called when the workbook kills the JVM for a reason other than a limit. */
+    void disable() {
+        disabled = true;
+    }
+
+    boolean isDisabled() {
+        return disabled;
+    }
+
+    /** Whether the JVM is being killed. Its remaining frames, which may be many, are then dropped. */
+    boolean isEnding() {
+        return disabled || limit.isPresent();
+    }
+
+    /** Counts the frame, and returns whether it is within the limits. */
+    boolean admits(Frame frame) {
+        if (frame.channel() == Channel.LOG) {
+            logBytes += frame.payload().length + FRAME_COST;
+            return require(logBytes <= Math.max(MAX_LOG_BYTES, limits.maxOutputBytes()), ResourceLimit.OUTPUT);
+        }
+        boolean printed = frame.channel() == Channel.OUT || frame.channel() == Channel.ERR;
+        long before = outputBytes;
+        outputBytes += frame.payload().length + (printed ? 0 : FRAME_COST);
+        if (before <= JvmLimits.SANDBOX.maxOutputBytes() && outputBytes > JvmLimits.SANDBOX.maxOutputBytes()) {
+            note(ResourceLimit.OUTPUT);
+        }
+        return require(outputBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
+    }
+
+    /** Records a sandbox's limit without ending the JVM. */
+    void note(ResourceLimit reached) {
+        launcher.limitReached(reached);
+    }
+
+    /** Counts tunnelled traffic, weighted as in {@code TunnelGateway.receive}. */
+    void countTraffic(long cost) {
+        require(launcher.allowsTraffic(cost), ResourceLimit.TRAFFIC);
+    }
+
+    void countStandardError(int bytes) {
+        stderrBytes += bytes;
+        require(stderrBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
+    }
+
+    /** Kills the JVM unless it is within the limit, and returns whether it is. */
+    boolean require(boolean withinLimit, ResourceLimit otherwise) {
+        if (!withinLimit) {
+            exceeded(otherwise);
+        }
+        return withinLimit;
+    }
+
+    synchronized void exceeded(ResourceLimit what) {
+        if (limit.isEmpty()) {
+            limit = Optional.of(what);
+            kill.run();
+        }
+    }
+
+    /** The first limit that was exceeded. */
+    Optional<ResourceLimit> reached() {
+        return limit;
+    }
+}

@@ -1,0 +1,114 @@
+package quorumbook.repl.engine.jvm;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.FrameOutput;
+import quorumbook.agent.protocol.ReportMessage;
+import quorumbook.labs.io.DaemonThreads;
+
+/**
+ * Handles a JVM's reports and input requests, each on its own thread, because the listener may block for as long as the
+ * program is to wait. The number of these threads is limited, since an untrusted JVM may send requests without end.
+ */
+final class RequestHandler {
+    private final FrameOutput frames;
+    private final JvmListener listener;
+    private final int maxPending;
+    private final Runnable onWriteFailure;
+    private final AtomicInteger pending = new AtomicInteger();
+    private volatile Optional<InputRequest> pendingInput = Optional.empty();
+
+    /** @param onWriteFailure is run when a line cannot be sent to the JVM */
+    RequestHandler(FrameOutput frames, JvmListener listener, int maxPending, Runnable onWriteFailure) {
+        this.frames = frames;
+        this.listener = listener;
+        this.maxPending = maxPending;
+        this.onWriteFailure = onWriteFailure;
+    }
+
+    /** Delivers a report to the listener. Returns false if too many requests are pending. */
+    boolean report(byte[] payload) {
+        return startIfRoom(() -> deliver(payload), "child-jvm-report");
+    }
+
+    /** Asks the listener for a line of standard input. Returns false if too many requests are pending. */
+    boolean requestInput() {
+        InputRequest request = new InputRequest();
+        pendingInput = Optional.of(request);
+        return startIfRoom(request::answer, "child-jvm-input");
+    }
+
+    /** Cancels the pending request for a line. */
+    void cancelInput() {
+        pendingInput.ifPresent(InputRequest::cancel);
+    }
+
+    private boolean startIfRoom(Runnable work, String name) {
+        if (pending.incrementAndGet() > maxPending) {
+            return false;
+        }
+        DaemonThreads.start(name, () -> {
+            try {
+                work.run();
+            } finally {
+                pending.decrementAndGet();
+            }
+        });
+        return true;
+    }
+
+    private void deliver(byte[] payload) {
+        try {
+            ReportMessage reported = ReportMessage.read(payload);
+            listener.report(reported);
+            frames.write(Channel.REPORT_ACK, reported.receipt());
+        } catch (IOException e) {
+            // The JVM has ended, or the frame was forged.
+            return;
+        }
+    }
+
+    private static byte[] encode(String line) {
+        return (line + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A request for one line, which may be cancelled while the listener waits for the user. */
+    private final class InputRequest {
+        // Guarded by this.
+        private Optional<Thread> thread = Optional.empty();
+        private boolean cancelled;
+
+        synchronized void cancel() {
+            cancelled = true;
+            thread.ifPresent(Thread::interrupt);
+        }
+
+        private synchronized boolean begin() {
+            thread = Optional.of(Thread.currentThread());
+            return !cancelled;
+        }
+
+        private synchronized boolean isCancelled() {
+            return cancelled;
+        }
+
+        private void answer() {
+            if (!begin()) {
+                return;
+            }
+            Optional<String> line = listener.line();
+            if (line.isEmpty() && isCancelled()) {
+                // The next read would get this end of input by mistake.
+                return;
+            }
+            try {
+                frames.write(Channel.INPUT, line.map(RequestHandler::encode).orElseGet(() -> new byte[0]));
+            } catch (IOException e) {
+                onWriteFailure.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package quorumbook.repl.engine.jvm;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+
+/** Decodes UTF-8 whose characters may be split between frames. Not thread-safe. */
+final class Utf8Decoder {
+    private final CharsetDecoder decoder = StandardCharsets.UTF_8
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .onUnmappableCharacter(CodingErrorAction.REPLACE);
+    private byte[] left = new byte[0];
+
+    String decode(byte[] piece) {
+        ByteBuffer bytes = ByteBuffer.allocate(left.length + piece.length)
+                .put(left)
+                .put(piece)
+                .flip();
+        CharBuffer text = CharBuffer.allocate(bytes.remaining());
+        decoder.decode(bytes, text, false);
+        left = new byte[bytes.remaining()];
+        bytes.get(left);
+        return text.flip().toString();
+    }
+}

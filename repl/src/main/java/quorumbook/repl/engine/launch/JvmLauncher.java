@@ -1,0 +1,48 @@
+package quorumbook.repl.engine.launch;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
+
+/** Starts JVMs, as processes of this user or in sandboxes, and collects what went wrong with them. */
+public abstract class JvmLauncher {
+    private final Set<ResourceLimit> reached = ConcurrentHashMap.newKeySet();
+    private volatile Optional<String> trouble = Optional.empty();
+
+    public abstract SandboxedJvm start(JvmSpec spec) throws IOException;
+
+    /** The limits for each of its JVMs. */
+    public abstract JvmLimits limits();
+
+    /** Counts bytes to and from the servers, and returns whether all its JVMs together are within the limit. */
+    public abstract boolean allowsTraffic(long bytes);
+
+    /** Records that a JVM has reached a sandbox's limit. Outside a sandbox the JVM goes on. */
+    public void limitReached(ResourceLimit limit) {
+        reached.add(limit);
+    }
+
+    public Set<ResourceLimit> reachedLimits() {
+        return Set.copyOf(reached);
+    }
+
+    /** The limits that were reached since the last call. */
+    public Set<ResourceLimit> takeLimits() {
+        Set<ResourceLimit> taken = reachedLimits();
+        reached.removeAll(taken);
+        return taken;
+    }
+
+    /** Records that a JVM did not start or was killed from outside, which is never the learner's fault. */
+    public void failed(String reason) {
+        trouble = trouble.or(() -> Optional.of(reason));
+    }
+
+    /** The first such failure. */
+    public Optional<String> trouble() {
+        return trouble;
+    }
+}

@@ -1,0 +1,155 @@
+package quorumbook.repl.engine.launch;
+
+import java.io.File;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import quorumbook.agent.jvm.Agent;
+import quorumbook.labs.sandbox.SandboxSpec;
+
+/**
+ * The command line of an agent JVM.
+ *
+ * @param javaHome the JDK or JRE
+ * @param classPath what its code may use; the agent is added
+ * @param heapMegabytes the limit of its heap
+ * @param archive a class-data archive, used if it is there
+ * @param options further options of {@code java}
+ * @param launcher starts it
+ */
+public record JvmSpec(
+        Path javaHome,
+        List<Path> classPath,
+        int heapMegabytes,
+        Optional<Path> archive,
+        List<String> options,
+        JvmLauncher launcher) {
+    private static final int CACHES_SINCE = 25;
+    /** The first release that prints a warning about native access. */
+    private static final int NATIVE_ACCESS_WARNING_SINCE = 24;
+
+    /**
+     * A learner's code must behave the same at home as on the grader's machine. With two processors, half of them is not zero, and
+     * {@code CompletableFuture} gives each task a thread, so that tasks which block cannot exhaust the common pool.
+     */
+    private static final List<String> SAME_EVERYWHERE = List.of(
+            "-Dfile.encoding=UTF-8",
+            "-Duser.language=en",
+            "-Duser.country=US",
+            "-Duser.script=",
+            "-Duser.variant=",
+            "-Duser.timezone=UTC",
+            "-XX:ActiveProcessorCount=2",
+            "-XX:MaxDirectMemorySize=" + SandboxSpec.DIRECT_MEGABYTES + "m");
+
+    /** For every child JVM: a quick start, no crash files, and none of the JVM's own lines between our frames. */
+    public static final List<String> COMMON_OPTIONS = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-Xlog:disable",
+            "-Xlog:all=error:stderr",
+            "-XX:+DisplayVMOutputToStderr",
+            "-XX:+SuppressFatalErrorMessage",
+            "-XX:-CreateCoredumpOnCrash");
+
+    public JvmSpec {
+        classPath = List.copyOf(classPath);
+        options = List.copyOf(options);
+    }
+
+    /** As a process. */
+    public JvmSpec(
+            Path javaHome, List<Path> classPath, int heapMegabytes, Optional<Path> archive, List<String> options) {
+        this(javaHome, classPath, heapMegabytes, archive, options, new ProcessLauncher());
+    }
+
+    public JvmSpec on(JvmLauncher other) {
+        return new JvmSpec(javaHome, classPath, heapMegabytes, archive, options, other);
+    }
+
+    /** The JVM that this program runs on. */
+    public static Path ownJavaHome() {
+        return Path.of(System.getProperty("java.home"));
+    }
+
+    /** Where the agent's classes are. */
+    public static Path agentPath() {
+        try {
+            return Path.of(Agent.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("the agent's classes have no usable place", e);
+        }
+    }
+
+    /** The class path with the agent, as one string. */
+    public String joinedClassPath() {
+        List<Path> all = new ArrayList<>(classPath);
+        if (!all.contains(agentPath())) {
+            all.add(agentPath());
+        }
+        return all.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /**
+     * The option that uses an archive. From JDK 25 on it is an AOT cache, since the older kind conflicts with native
+     * access.
+     */
+    private static String useArchive() {
+        return writesCaches() ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
+    }
+
+    /** The option that has an archive written. */
+    public static String writeArchive() {
+        return writesCaches() ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
+    }
+
+    private static boolean writesCaches() {
+        return Runtime.version().feature() >= CACHES_SINCE;
+    }
+
+    /** The whole command line. */
+    public List<String> command() {
+        List<String> command = new ArrayList<>();
+        command.add(javaHome.resolve("bin").resolve("java").toString());
+        command.add("-Xmx" + heapMegabytes + "m");
+        command.addAll(agentOptions(Runtime.version().feature() >= NATIVE_ACCESS_WARNING_SINCE));
+        archive.filter(Files::isReadable).ifPresent(path -> command.add(useArchive() + path));
+        // Maps the archive at its own address. Relocating it would read and patch all of it first.
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+        command.addAll(options);
+        command.addAll(List.of("-cp", joinedClassPath(), mainClass()));
+        return command;
+    }
+
+    String mainClass() {
+        return Agent.class.getName();
+    }
+
+    /** The options without the heap and the class path, which a sandbox sets itself. */
+    List<String> sandboxOptions() {
+        List<String> sandboxOptions = new ArrayList<>(agentOptions(false));
+        sandboxOptions.addAll(options);
+        return sandboxOptions;
+    }
+
+    private static List<String> agentOptions(boolean warns) {
+        List<String> command = new ArrayList<>(COMMON_OPTIONS);
+        if (warns) {
+            // On earlier releases, the option would only slow the start.
+            command.add("--enable-native-access=ALL-UNNAMED");
+        }
+        // System.console() is null from 22 on as it was before.
+        command.add("-Djdk.console=java.base");
+        command.addAll(SAME_EVERYWHERE);
+        return command;
+    }
+}

@@ -1,0 +1,53 @@
+package quorumbook.repl.engine.launch;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.sandbox.SandboxedJvm;
+
+/** Logs, at INFO, when one JVM starts, when and why the workbook asks it to end, and how it ends. Thread-safe. */
+public final class LifecycleLog {
+    private static final Logger LOG = LoggerFactory.getLogger(LifecycleLog.class);
+    private static final AtomicInteger LAST_ID = new AtomicInteger();
+
+    private final int id = LAST_ID.incrementAndGet();
+    private final AtomicBoolean ending = new AtomicBoolean();
+    private final Purpose purpose;
+
+    /** Why a JVM is started. */
+    public enum Purpose {
+        SNIPPETS,
+        WORKERS,
+        TOOLS,
+        COMPILER,
+        CLASS_DATA_ARCHIVE
+    }
+
+    private LifecycleLog(Purpose purpose) {
+        this.purpose = purpose;
+    }
+
+    public static LifecycleLog started(Purpose purpose, SandboxedJvm jvm) {
+        LifecycleLog log = new LifecycleLog(purpose);
+        LOG.info(
+                "JVM {} for {} started {}",
+                log.id,
+                purpose,
+                jvm instanceof ProcessJvm ? "as process " + jvm.pid() : "in a sandbox");
+        return log;
+    }
+
+    /** Only the first reason is logged, and none after the end. */
+    public void ending(KillReason reason) {
+        if (!ending.getAndSet(true)) {
+            LOG.info("JVM {} for {} is being ended: {}", id, purpose, reason);
+        }
+    }
+
+    /** @param how the end of a sentence about the JVM */
+    public void ended(String how) {
+        ending.set(true);
+        LOG.info("JVM {} for {} {}", id, purpose, how);
+    }
+}

@@ -1,0 +1,103 @@
+package quorumbook.repl.engine.launch;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.sandbox.SandboxedJvm;
+
+/** A JVM as a process of this user: it may do whatever the user may. */
+public final class ProcessJvm implements SandboxedJvm {
+    private static final int KILLED = 128 + 9;
+
+    private final Process process;
+    // Guarded by this.
+    private Optional<SuspendedProcess> suspension = Optional.empty();
+    private volatile boolean killedByUs;
+
+    private ProcessJvm(Process process) {
+        this.process = process;
+    }
+
+    /** Forks it and returns at once. */
+    public static ProcessJvm start(List<String> command) throws IOException {
+        return new ProcessJvm(new ProcessBuilder(command).start());
+    }
+
+    @Override
+    public InputStream output() {
+        return process.getInputStream();
+    }
+
+    @Override
+    public InputStream errors() {
+        return process.getErrorStream();
+    }
+
+    @Override
+    public OutputStream input() {
+        return process.getOutputStream();
+    }
+
+    @Override
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    @Override
+    public void kill() {
+        killedByUs = true;
+        process.destroyForcibly();
+        suspension().ifPresent(SuspendedProcess::forget);
+    }
+
+    @Override
+    public synchronized void pause() throws IOException, InterruptedException {
+        if (suspension.isEmpty() && process.isAlive()) {
+            suspension = Optional.of(SuspendedProcess.suspend(process.pid()));
+        }
+    }
+
+    @Override
+    public synchronized void resume() throws IOException, InterruptedException {
+        Optional<SuspendedProcess> suspended = suspension;
+        suspension = Optional.empty();
+        if (suspended.isPresent()) {
+            suspended.get().resume();
+        }
+    }
+
+    @Override
+    public boolean isPaused() {
+        return suspension().isPresent();
+    }
+
+    private synchronized Optional<SuspendedProcess> suspension() {
+        return suspension;
+    }
+
+    @Override
+    public boolean awaitEnd(long time, TimeUnit unit) throws InterruptedException {
+        return process.waitFor(time, unit);
+    }
+
+    /** Java code cannot send itself SIGKILL, but a machine that is short of memory sends it to any process. */
+    @Override
+    public End end() throws InterruptedException {
+        int status = process.waitFor();
+        return new End(status, Optional.empty(), killedByUs || status != KILLED);
+    }
+
+    @Override
+    public long pid() {
+        return process.pid();
+    }
+
+    /** The processor time that it has used, in milliseconds; 0 where the system does not say. */
+    public long cpuMillis() {
+        return process.info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
+    }
+}

@@ -1,0 +1,28 @@
+package quorumbook.repl.engine.launch;
+
+import java.io.IOException;
+import quorumbook.labs.sandbox.SandboxedJvm;
+import quorumbook.labs.text.Texts;
+
+/** Starts JVMs as processes with the user's own rights. */
+public final class ProcessLauncher extends JvmLauncher {
+    @Override
+    public SandboxedJvm start(JvmSpec spec) throws IOException {
+        try {
+            return ProcessJvm.start(spec.command());
+        } catch (IOException e) {
+            failed(Texts.of("did not start: {0}", e.getMessage()));
+            throw e;
+        }
+    }
+
+    @Override
+    public JvmLimits limits() {
+        return JvmLimits.NONE;
+    }
+
+    @Override
+    public boolean allowsTraffic(long traffic) {
+        return true;
+    }
+}

@@ -1,0 +1,82 @@
+package quorumbook.repl.engine.launch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import quorumbook.agent.instrument.PortableCalls;
+import quorumbook.labs.Lab;
+import quorumbook.labs.cell.Shelf;
+import quorumbook.labs.cluster.Run;
+import quorumbook.labs.sandbox.SandboxProvider;
+import quorumbook.labs.sandbox.SandboxSpec;
+import quorumbook.labs.sandbox.SandboxedJvm;
+
+/**
+ * Starts JVMs in sandboxes that have the agent and no other class of ours.
+ */
+public final class SandboxLauncher extends JvmLauncher implements AutoCloseable {
+    private static final long MAX_TRAFFIC = (long) Lab.TRAFFIC_MEGABYTES << 20;
+    private static final long HARMLESS_TRAFFIC = MAX_TRAFFIC / 8;
+
+    private final SandboxProvider provider;
+    private final Run run;
+
+    private final AtomicLong traffic = new AtomicLong();
+    private final AtomicLong lastPid = new AtomicLong(1_000);
+    private volatile long maxTraffic = MAX_TRAFFIC;
+    private volatile Optional<Shelf> shelf = Optional.empty();
+
+    public SandboxLauncher(SandboxProvider provider, Run run) {
+        this.provider = provider;
+        this.run = run;
+    }
+
+    @Override
+    public SandboxedJvm start(JvmSpec spec) throws IOException {
+        List<Path> jars = new ArrayList<>(spec.classPath());
+        jars.removeIf(JvmSpec.agentPath()::equals);
+        jars.add(AgentJar.of(run.folder()));
+        List<String> options = new ArrayList<>(spec.sandboxOptions());
+        options.add("-D" + PortableCalls.PID + "=" + lastPid.incrementAndGet());
+        SandboxSpec sandbox = new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).with(shelf);
+        return provider.open(sandbox, run);
+    }
+
+    /** Mounts one shared folder at that path in each later sandbox. */
+    public Shelf share(Path folder) {
+        close();
+        Shelf shared = provider.shelf(folder, run);
+        shelf = Optional.of(shared);
+        return shared;
+    }
+
+    /** Removes the shared folder. Call it after the JVMs have ended. */
+    @Override
+    public void close() {
+        shelf.ifPresent(Shelf::close);
+        shelf = Optional.empty();
+    }
+
+    @Override
+    public JvmLimits limits() {
+        return JvmLimits.SANDBOX;
+    }
+
+    @Override
+    public boolean allowsTraffic(long bytes) {
+        return traffic.addAndGet(bytes) <= maxTraffic;
+    }
+
+    /** Replaces the default limit with an exercise's own. */
+    public void limitTraffic(int megabytes) {
+        maxTraffic = (long) megabytes << 20;
+    }
+
+    /** Whether the traffic may have filled the servers' memory or disk, so that they should not be reused. */
+    public boolean hasFilledServers() {
+        return traffic.get() > HARMLESS_TRAFFIC;
+    }
+}

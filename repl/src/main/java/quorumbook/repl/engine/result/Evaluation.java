@@ -1,0 +1,27 @@
+package quorumbook.repl.engine.result;
+
+import java.util.List;
+
+/** The outcome of one input: a result for each snippet, up to the first that did not succeed. */
+public record Evaluation(List<Result> results) {
+    public Evaluation {
+        results = List.copyOf(results);
+    }
+
+    public boolean succeeded() {
+        return results.stream().allMatch(Result::succeeded);
+    }
+
+    /** Whether the compiler refused its first snippet, so that nothing ran and nothing was lost. */
+    public boolean hadNoEffect() {
+        return !results.isEmpty()
+                && results.stream().skip(1).allMatch(Result.Note.class::isInstance)
+                && results.get(0) instanceof Result.Rejected rejected
+                && rejected.lostVariable().isEmpty();
+    }
+
+    /** The lines that {@code jshell} would print. */
+    public List<String> shown() {
+        return results.stream().flatMap(result -> result.shown().stream()).toList();
+    }
+}

@@ -1,0 +1,156 @@
+package quorumbook.repl.engine.result;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.text.Texts;
+
+/** The outcome of one snippet. */
+public sealed interface Result {
+    /** The snippet as it was typed. */
+    String source();
+
+    /** Whether the next snippet may run. */
+    default boolean succeeded() {
+        return !(this instanceof Failure);
+    }
+
+    /** What {@code jshell} would print for it, line by line. */
+    List<String> shown();
+
+    /**
+     * The value of a variable that was declared or assigned, or of an expression, which is then named like {@code $1}.
+     */
+    record Value(String source, String name, String type, String value) implements Result {
+
+        @Override
+        public List<String> shown() {
+            return List.of(name + " ==> " + value);
+        }
+    }
+
+    /**
+     * It declared a method or a type.
+     *
+     * @param kind method, class, interface, enum, record or annotation interface
+     * @param name with the parameter types of a method
+     * @param change created, modified or replaced
+     * @param missing what must be declared before it can be used
+     */
+    record Declared(String source, String kind, String name, String change, List<String> missing) implements Result {
+        public Declared {
+            missing = List.copyOf(missing);
+        }
+
+        @Override
+        public List<String> shown() {
+            String template = switch (change) {
+                case "created" -> "|  created {0} {1}";
+                case "modified" -> "|  modified {0} {1}";
+                default -> "|  replaced {0} {1}";
+            };
+            String what = Texts.of(template, Texts.of(kind), name);
+            return List.of(
+                    missing.isEmpty() ? what : Texts.of(incompleteTemplate(), what, Texts.join(", and ", missing)));
+        }
+
+        private String incompleteTemplate() {
+            boolean one = missing.size() == 1;
+            return switch (kind) {
+                case "method" ->
+                    one
+                            ? "{0}, however, it cannot be invoked until {1} is declared"
+                            : "{0}, however, it cannot be invoked until {1} are declared";
+                case "variable" ->
+                    one
+                            ? "{0}, however, it cannot be referenced until {1} is declared"
+                            : "{0}, however, it cannot be referenced until {1} are declared";
+                default ->
+                    one
+                            ? "{0}, however, it cannot be instantiated or its methods invoked until {1} is declared"
+                            : "{0}, however, it cannot be instantiated or its methods invoked until {1} are declared";
+            };
+        }
+    }
+
+    /** It ran, and there is nothing to show: a statement, an import. */
+    record Done(String source) implements Result {
+
+        @Override
+        public List<String> shown() {
+            return List.of();
+        }
+    }
+
+    /** Not a snippet's result, but something that the learner should know about the one before. */
+    record Note(String sentence) implements Result {
+        @Override
+        public String source() {
+            return "";
+        }
+
+        @Override
+        public List<String> shown() {
+            return List.of(Texts.of("|  {0}", sentence));
+        }
+    }
+
+    /** An outcome that ends the evaluation of its input. */
+    sealed interface Failure extends Result {}
+
+    /** It threw. */
+    record Thrown(String source, ExceptionInfo failure) implements Failure {
+
+        @Override
+        public List<String> shown() {
+            return ResultFormat.failure(failure);
+        }
+    }
+
+    /**
+     * It does not compile.
+     *
+     * @param lostVariable the variable that it would have declared again, whose earlier value JShell has dropped
+     */
+    record Rejected(String source, List<CompileProblem> problems, Optional<String> lostVariable) implements Failure {
+        public Rejected {
+            problems = List.copyOf(problems);
+        }
+
+        @Override
+        public List<String> shown() {
+            List<String> lines = ResultFormat.problems(problems);
+            lostVariable.ifPresent(
+                    name -> lines.add(Texts.of("|  The variable {0} of before is gone; declare it again.", name)));
+            return lines;
+        }
+    }
+
+    /**
+     * It was aborted.
+     *
+     * @param sentence what happened, and what became of the earlier definitions
+     * @param restarted whether the learner's JVM is a new one, where variables have their default values
+     */
+    record Ended(String source, Cause cause, String sentence, boolean restarted) implements Failure {
+
+        @Override
+        public List<String> shown() {
+            return List.of(Texts.of("|  {0}", sentence));
+        }
+    }
+
+    /** Why a snippet was aborted. */
+    enum Cause {
+        INTERRUPTED,
+        TIME_LIMIT,
+        /** System.exit, or a halt. */
+        EXIT,
+        OUT_OF_MEMORY,
+        KILLED,
+        CRASHED,
+        /** The compiler's JVM was ended, so the snippet never ran. */
+        COMPILATION,
+        /** Its JVM exceeded a resource limit. */
+        LIMIT
+    }
+}

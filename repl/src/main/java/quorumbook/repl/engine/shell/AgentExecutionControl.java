@@ -1,0 +1,213 @@
+package quorumbook.repl.engine.shell;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import jdk.jshell.execution.LoaderDelegate;
+import jdk.jshell.execution.LocalExecutionControl;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.RemoteThrowable;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.Wire;
+
+/**
+ * JShell's execution engine: it turns JShell's calls into commands for the agent. It extends the JDK's local engine
+ * because, from JDK 20 on, that inserts stop checks into the classes. It never tells JShell that the JVM has ended,
+ * since JShell would then close itself.
+ */
+final class AgentExecutionControl extends LocalExecutionControl {
+    private final AgentLink link;
+    private final RemoteLoader loader;
+    private volatile boolean keepsInvocations;
+    private volatile Optional<Consumer<byte[]>> observer = Optional.empty();
+
+    private AgentExecutionControl(RemoteLoader loader, AgentLink link) {
+        super(loader);
+        this.loader = loader;
+        this.link = link;
+    }
+
+    static AgentExecutionControl of(AgentLink link) {
+        return new AgentExecutionControl(new RemoteLoader(link), link);
+    }
+
+    /** While {@code keep} is set, invocations are repeated after each restart of the JVM. */
+    void keepInvocations(boolean keep) {
+        keepsInvocations = keep;
+    }
+
+    /** Until {@link #endCapture}, commands are collected there instead of sent, and appear to succeed. */
+    void capture(CapturedCommands capture) {
+        loader.capturing = Optional.of(capture);
+    }
+
+    void endCapture() {
+        loader.capturing = Optional.empty();
+    }
+
+    /** Passes each later successful invocation to that observer, which replaces the previous one. */
+    void observeInvocations(Consumer<byte[]> next) {
+        observer = Optional.of(next);
+    }
+
+    @Override
+    public void load(ClassBytecodes[] classes)
+            throws ClassInstallException, NotImplementedException, EngineTerminationException {
+        try {
+            super.load(classes);
+        } catch (IllegalArgumentException e) {
+            // The stop checks could not be inserted. The snippet can still be interrupted, or its JVM killed.
+            loader.load(classes);
+        }
+    }
+
+    /** Replaces all classes of source files in the learner's JVM. */
+    void loadSources(Map<String, byte[]> classes) {
+        loader.op = CommandType.LOAD_SOURCES;
+        try {
+            load(classes.entrySet().stream()
+                    .map(each -> new ClassBytecodes(each.getKey(), each.getValue()))
+                    .toArray(ClassBytecodes[]::new));
+        } catch (ExecutionControlException e) {
+            throw new IllegalStateException("The compiled classes could not be loaded.", e);
+        } finally {
+            loader.op = CommandType.LOAD;
+        }
+    }
+
+    @Override
+    public String invoke(String className, String methodName)
+            throws RunException, InternalException, EngineTerminationException {
+        byte[] invocation = Payload.of(CommandType.INVOKE, out -> {
+            Wire.writeText(out, className);
+            Wire.writeText(out, methodName);
+        });
+        Optional<CapturedCommands> capturing = loader.capturing;
+        if (capturing.isPresent()) {
+            capturing.get().invocations().add(invocation);
+            return "";
+        }
+        String value = perform(invocation);
+        observer.ifPresent(next -> next.accept(invocation));
+        if (keepsInvocations) {
+            link.repeatAfterRestart(invocation);
+        }
+        return value;
+    }
+
+    @Override
+    public String varValue(String className, String name)
+            throws RunException, InternalException, EngineTerminationException {
+        return perform(Payload.of(CommandType.VALUE, out -> {
+            Wire.writeText(out, className);
+            Wire.writeText(out, name);
+        }));
+    }
+
+    @Override
+    public void addToClasspath(String path) {
+        // The JVM was started with it.
+    }
+
+    @Override
+    public void stop() {
+        // LearnerJava.interrupt does it.
+    }
+
+    @Override
+    public void close() {
+        // LearnerJava.close does it.
+    }
+
+    private String perform(byte[] command) throws RunException, InternalException {
+        try (DataInputStream in = Payload.open(link.perform(command))) {
+            return read(in);
+        } catch (IOException e) {
+            throw new InternalException(e.toString());
+        }
+    }
+
+    private static String read(DataInputStream in) throws IOException, RunException, InternalException {
+        ReplyType answer = ReplyType.read(in);
+        switch (answer) {
+            case VALUE -> {
+                return Wire.readText(in);
+            }
+            case THROWN -> throw exception(RemoteThrowable.read(in));
+            case UNRESOLVED -> throw new ResolutionException(in.readInt(), RemoteThrowable.readStack(in));
+            case STOPPED -> throw new StoppedException();
+            default -> throw new InternalException(answer + ": " + Wire.readText(in));
+        }
+    }
+
+    private static UserException exception(RemoteThrowable thrown) {
+        UserException exception = new UserException(thrown.message().orElse(null), thrown.className(), thrown.stack());
+        thrown.cause().ifPresent(cause -> exception.initCause(exception(cause)));
+        return exception;
+    }
+
+    /** Sends classes to the agent instead of defining them here. */
+    private static final class RemoteLoader implements LoaderDelegate {
+        private final AgentLink link;
+        private volatile Optional<CapturedCommands> capturing = Optional.empty();
+        private volatile CommandType op = CommandType.LOAD;
+
+        RemoteLoader(AgentLink link) {
+            this.link = link;
+        }
+
+        @Override
+        public void load(ClassBytecodes[] classes) throws ClassInstallException {
+            byte[] load = command(classes);
+            if (capturing.isPresent()) {
+                capturing.get().loads().add(load);
+                return;
+            }
+            send(load, classes.length);
+        }
+
+        private byte[] command(ClassBytecodes[] classes) {
+            Map<String, byte[]> byName = new LinkedHashMap<>();
+            Arrays.stream(classes).forEach(each -> byName.put(each.name(), each.bytecodes()));
+            return Payload.of(op, out -> Wire.writeClasses(out, byName));
+        }
+
+        private void send(byte[] load, int count) throws ClassInstallException {
+            try (DataInputStream in = Payload.open(link.load(load))) {
+                if (ReplyType.read(in) == ReplyType.DONE) {
+                    return;
+                }
+                String reason = Wire.readText(in);
+                boolean[] installed = new boolean[count];
+                int flags = Math.min(count, in.available() > 0 ? in.readInt() : 0);
+                for (int i = 0; i < flags; i++) {
+                    installed[i] = in.readBoolean();
+                }
+                throw new ClassInstallException(reason, installed);
+            } catch (IOException e) {
+                throw new ClassInstallException(String.valueOf(e.getMessage()), new boolean[count]);
+            }
+        }
+
+        @Override
+        public void classesRedefined(ClassBytecodes[] classes) {
+            throw new IllegalStateException("not redefined: "
+                    + Arrays.stream(classes).map(ClassBytecodes::name).toList());
+        }
+
+        @Override
+        public void addToClasspath(String path) {
+            // The JVM was started with it.
+        }
+
+        @Override
+        public Class<?> findClass(String name) throws ClassNotFoundException {
+            throw new ClassNotFoundException(name + " is in the learner's JVM");
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package quorumbook.repl.engine.shell;
+
+/**
+ * Carries a shell's commands to the agent. No method throws because of the learner's code: the reply says what
+ * happened.
+ */
+public interface AgentLink {
+    /**
+     * Invokes a snippet or reads a variable, and returns the reply. That is {@code STOPPED} if the command was aborted
+     * in any way.
+     */
+    byte[] perform(byte[] command);
+
+    /** Defines classes, and returns the reply. */
+    byte[] load(byte[] load);
+
+    /** Has an invocation repeated in each later JVM, after the classes are defined. */
+    void repeatAfterRestart(byte[] invocation);
+}

@@ -1,0 +1,103 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.Snippet.Status;
+import jdk.jshell.Snippet.SubKind;
+import jdk.jshell.SnippetEvent;
+import jdk.jshell.VarSnippet;
+import quorumbook.repl.input.JavaWords;
+
+/**
+ * Keeps the invocations that initialized the learner's variables, so that each worker can create its own {@code
+ * Random}, lock or number. An initializer that acts on the cluster is not repeated.
+ */
+final class Initializers {
+    private static final Pattern USES_A_CLIENT = Pattern.compile("\\b(zk|admin|producer|consumer|report)\\s*[.(]");
+
+    /** Any mention of a client, and of standard input, which would block. */
+    private static final Pattern MAY_USE_A_CLIENT = Pattern.compile(
+            "\\b(zk|admin|report|producer|consumer|\\w*(ZooKeeper|Admin|Producer|Consumer)|System\\.in)\\b");
+
+    private final List<Kept> kept = new ArrayList<>();
+
+    private record Kept(VarSnippet variable, byte[] invocation) {}
+
+    /** Keeps an evaluation's invocations for the variables that it declared. Both are in the same order. */
+    void keep(List<SnippetEvent> events, List<byte[]> invoked) {
+        List<SnippetEvent> own =
+                events.stream().filter(each -> each.causeSnippet() == null).toList();
+        if (own.size() != invoked.size()) {
+            return;
+        }
+        for (int i = 0; i < own.size(); i++) {
+            SnippetEvent event = own.get(i);
+            if (event.status() == Status.VALID
+                    && event.exception() == null
+                    && event.snippet().subKind() == SubKind.VAR_DECLARATION_WITH_INITIALIZER_SUBKIND
+                    && event.snippet() instanceof VarSnippet variable) {
+                kept.add(new Kept(variable, invoked.get(i)));
+            }
+        }
+    }
+
+    /** The names of those declarations that may act on the cluster: they name a client, or another one that may. */
+    static Set<String> acting(List<DeclarationSnippet> declared) {
+        Set<String> acting = new HashSet<>();
+        boolean more = true;
+        while (more) {
+            more = acting.addAll(declared.stream()
+                    .filter(each -> mayUseAClient(each.source(), acting))
+                    .map(DeclarationSnippet::name)
+                    .toList());
+        }
+        return acting;
+    }
+
+    private static boolean mayUseAClient(String source, Set<String> acting) {
+        JavaWords words = new JavaWords(source);
+        return MAY_USE_A_CLIENT.matcher(words.code()).find() || acting.stream().anyMatch(words::contain);
+    }
+
+    /**
+     * The commands for variables that still hold and whose values come neither from the cluster nor from such a method.
+     *
+     * @param recompile compiles a statement; JShell leaves a callback bound to the versions of the methods that it first saw
+     */
+    List<byte[]> harmless(
+            Predicate<VarSnippet> holds,
+            Collection<String> methods,
+            Function<String, Optional<CapturedCommands>> recompile) {
+        return kept.stream()
+                .filter(each -> holds.test(each.variable()))
+                .filter(each -> isHarmless(each.variable().source(), methods))
+                .flatMap(each -> CallbackVariable.of(each.variable().source())
+                        .map(CallbackVariable::assignment)
+                        .flatMap(recompile)
+                        .map(fresh -> Stream.concat(fresh.loads().stream(), fresh.invocations().stream()))
+                        .orElseGet(() -> Stream.of(each.invocation())))
+                .toList();
+    }
+
+    /** Whether the value comes neither from the cluster nor from one of these methods, which may act on it. */
+    static boolean isHarmless(String declaration, Collection<String> methods) {
+        String source = new JavaWords(CallbackVariable.of(declaration)
+                        .map(CallbackVariable::eagerCode)
+                        .orElse(declaration))
+                .code();
+        return !USES_A_CLIENT.matcher(source).find()
+                && methods.stream()
+                        .noneMatch(name -> Pattern.compile("\\b" + Pattern.quote(name) + "\\s*\\(")
+                                .matcher(source)
+                                .find());
+    }
+}

@@ -1,0 +1,152 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.PersistentSnippet;
+import jdk.jshell.Snippet;
+import jdk.jshell.VarSnippet;
+import quorumbook.repl.engine.declaration.CallTargets;
+import quorumbook.repl.engine.declaration.DeclarationLog;
+import quorumbook.repl.engine.declaration.Definition;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.source.SnippetLine;
+import quorumbook.repl.engine.source.SourceClasses;
+import quorumbook.repl.input.JavaWords;
+
+/** The learner's snippets and source files that still hold, as they were written. */
+record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sources, DeclarationLog log) {
+
+    /** With those that wait. */
+    Stream<Snippet> snippets() {
+        return Stream.concat(active(), waiting.snippets());
+    }
+
+    private Stream<Snippet> active() {
+        return shell.snippets()
+                .filter(each ->
+                        !LocalShell.isPreloaded(each) && shell.status(each).isActive());
+    }
+
+    List<String> texts() {
+        return Stream.concat(sources.inputs().stream(), snippets().map(each -> written(each.source())))
+                .toList();
+    }
+
+    CallTargets targets() {
+        return log.targets(texts());
+    }
+
+    /** Tells whether there was anything of that name. */
+    boolean drop(String name) {
+        List<Snippet> named = snippets()
+                .filter(each -> each instanceof PersistentSnippet definition
+                        && definition.name().equals(name))
+                .toList();
+        waiting.remove(name);
+        named.forEach(shell::drop);
+        boolean wasSource = sources.remove(name);
+        return log.forgetErrorsOf(name) || wasSource || !named.isEmpty();
+    }
+
+    /** The learner's line that became this line of a class. */
+    Optional<SnippetLine> line(String className, int line) {
+        return sources.line(className, line)
+                .or(() -> find(active(), className, line)
+                        .map(found -> new SnippetLine(SnippetEdits.written(found.source()), found.index())))
+                .or(() -> lineOfCallback(className, line));
+    }
+
+    /** A worker runs the variable's assignment, which is a snippet of ours with the same lines. */
+    private Optional<SnippetLine> lineOfCallback(String className, int line) {
+        return active().filter(VarSnippet.class::isInstance)
+                .map(Snippet::source)
+                .flatMap(source -> CallbackVariable.of(source)
+                        .flatMap(callback -> find(
+                                shell.snippets().filter(each -> each.source().equals(callback.assignment())),
+                                className,
+                                line))
+                        .map(found -> new SnippetLine(source, found.index()))
+                        .stream())
+                .findFirst();
+    }
+
+    private Optional<SnippetLine> find(Stream<Snippet> among, String className, int line) {
+        return SnippetLine.find(
+                among.filter(each -> shell.status(each) == Snippet.Status.VALID)
+                        .map(shell.sourceCodeAnalysis()::wrapper),
+                className,
+                line);
+    }
+
+    static String written(String snippet) {
+        return SnippetEdits.written(snippet).strip();
+    }
+
+    /**
+     * The learner's methods that may act on the cluster. Another JVM may call the others again to initialize a
+     * variable.
+     */
+    List<String> actingMethods() {
+        Set<String> acting = Initializers.acting(active().filter(DeclarationSnippet.class::isInstance)
+                .map(DeclarationSnippet.class::cast)
+                .toList());
+        return shell.methods().map(MethodSnippet::name).filter(acting::contains).toList();
+    }
+
+    /** Variables come last, because what they use may have been declared again since. */
+    List<Definition> definitions() {
+        List<String> methods = actingMethods();
+        List<Definition> all = new ArrayList<>();
+        sources.inputs().forEach(input -> all.add(new Definition(input, sources.names(input))));
+        snippets()
+                .filter(each -> each instanceof PersistentSnippet && !(each instanceof VarSnippet))
+                .map(LearnerCode::definition)
+                .forEach(all::add);
+        all.sort(Comparator.comparing(Definition::source, log.oldestFirst()));
+        snippets()
+                .filter(each -> each instanceof VarSnippet
+                        && each.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND
+                        && Initializers.isHarmless(each.source(), methods))
+                .map(LearnerCode::definition)
+                .forEach(all::add);
+        return all;
+    }
+
+    private static Definition definition(Snippet snippet) {
+        return new Definition(written(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
+    }
+
+    /** For a class that the learner has just declared, javac would say "cannot find symbol". */
+    Result withUnusableDeclarationNamed(Result result) {
+        if (!(result instanceof Result.Rejected rejected)) {
+            return result;
+        }
+        List<CompileProblem> problems = rejected.problems().stream()
+                .map(problem -> problem.message().startsWith("cannot find symbol")
+                        ? unusable(problem.message()).map(problem::withMessage).orElse(problem)
+                        : problem)
+                .toList();
+        return new Result.Rejected(rejected.source(), problems, rejected.lostVariable());
+    }
+
+    /** Describes the first declaration that the text names and that cannot be used yet. */
+    Optional<String> unusable(String text) {
+        JavaWords words = new JavaWords(text);
+        Stream<String> undefined = shell.types()
+                .filter(each ->
+                        shell.status(each) == Snippet.Status.RECOVERABLE_NOT_DEFINED && words.contain(each.name()))
+                .map(new UnresolvedReferences(shell)::inWords);
+        Stream<String> waits = waiting.all().stream()
+                .filter(each -> words.contain(each.snippet().name()))
+                .map(each -> UnresolvedReferences.inWords(each.snippet(), each.missing()));
+        return Stream.concat(waits, undefined).findFirst();
+    }
+}

@@ -1,0 +1,182 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.Diag;
+import jdk.jshell.EvalException;
+import jdk.jshell.ExpressionSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.JShellException;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.Snippet;
+import jdk.jshell.Snippet.Status;
+import jdk.jshell.Snippet.SubKind;
+import jdk.jshell.SnippetEvent;
+import jdk.jshell.TypeDeclSnippet;
+import jdk.jshell.UnresolvedReferenceException;
+import jdk.jshell.VarSnippet;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.ExceptionInfo;
+import quorumbook.repl.engine.result.Result;
+
+/** Converts JShell's events into {@link Result}s. */
+final class ResultMapper {
+    private static final String AGENT_PACKAGE = "quorumbook.agent.";
+
+    private final JShell shell;
+    private final UnresolvedReferences unresolved;
+
+    ResultMapper(JShell shell, UnresolvedReferences unresolved) {
+        this.shell = shell;
+        this.unresolved = unresolved;
+    }
+
+    /**
+     * The result of a snippet.
+     *
+     * @param events all events of its evaluation
+     * @param whole the whole input, to which the positions of problems refer
+     * @param offset where in it the snippet begins
+     */
+    Result of(SnippetEvent event, List<SnippetEvent> events, String whole, int offset) {
+        Snippet snippet = event.snippet();
+        String source = snippet.source().strip();
+        if (event.status() == Status.REJECTED) {
+            return new Result.Rejected(source, problems(snippet, whole, offset), lostVariable(events));
+        }
+        if (event.exception() != null) {
+            return new Result.Thrown(source, exception(event.exception()));
+        }
+        if (snippet instanceof MethodSnippet || snippet instanceof TypeDeclSnippet) {
+            return declared((DeclarationSnippet) snippet, change(event, events), source);
+        }
+        if (event.status() == Status.RECOVERABLE_NOT_DEFINED || event.status() == Status.RECOVERABLE_DEFINED) {
+            return undefinedVariable(event, source);
+        }
+        return valueOf(event, snippet, source);
+    }
+
+    private ExceptionInfo exception(Throwable thrown) {
+        String name = thrown instanceof EvalException eval
+                ? eval.getExceptionClassName()
+                : thrown.getClass().getName();
+        Optional<String> message = Optional.ofNullable(thrown.getMessage());
+        if (thrown instanceof UnresolvedReferenceException reference) {
+            name = "call of what is not complete yet";
+            message = Optional.of(unresolved.inWords(reference.getSnippet()));
+        }
+        List<String> frames = Stream.of(thrown.getStackTrace())
+                .filter(each -> !each.getClassName().startsWith(AGENT_PACKAGE))
+                .map(each -> "at " + frame(each))
+                .toList();
+        Optional<ExceptionInfo> cause = Optional.ofNullable(thrown.getCause())
+                .filter(JShellException.class::isInstance)
+                .map(this::exception);
+        return new ExceptionInfo(name, message, frames, cause);
+    }
+
+    private static String frame(StackTraceElement element) {
+        String className = element.getClassName();
+        String place = Optional.ofNullable(element.getFileName()).orElse("Unknown Source");
+        String method = (className.isEmpty() ? "" : className.substring(className.lastIndexOf('.') + 1) + ".")
+                + (element.getMethodName().isEmpty() ? "" : element.getMethodName() + " ");
+        return method + "(" + place + (element.getLineNumber() >= 0 ? ":" + element.getLineNumber() : "") + ")";
+    }
+
+    private static Optional<String> lostVariable(List<SnippetEvent> events) {
+        return overwritten(events)
+                .filter(VarSnippet.class::isInstance)
+                .map(each -> ((VarSnippet) each).name())
+                .findFirst();
+    }
+
+    /** The snippets that an evaluation has replaced. */
+    static Stream<Snippet> overwritten(List<SnippetEvent> events) {
+        return events.stream()
+                .filter(each -> each.status() == Status.OVERWRITTEN)
+                .map(SnippetEvent::snippet);
+    }
+
+    private Result valueOf(SnippetEvent event, Snippet snippet, String source) {
+        if (event.value() == null || !snippet.subKind().hasValue()) {
+            return new Result.Done(source);
+        }
+        if (snippet instanceof VarSnippet variable) {
+            return new Result.Value(source, variable.name(), variable.typeName(), event.value());
+        }
+        if (snippet instanceof ExpressionSnippet expression) {
+            return new Result.Value(source, expression.name(), expression.typeName(), event.value());
+        }
+        return new Result.Done(source);
+    }
+
+    private Result undefinedVariable(SnippetEvent event, String source) {
+        VarSnippet variable = (VarSnippet) event.snippet();
+        return new Result.Declared(source, "variable", variable.name(), "created", unresolved.missing(variable));
+    }
+
+    private Result declared(DeclarationSnippet snippet, String change, String source) {
+        return new Result.Declared(source, kind(snippet.subKind()), name(snippet), change, unresolved.missing(snippet));
+    }
+
+    /** A waiting declaration is shown like any other forward reference. */
+    Result waiting(WaitingDeclarations.Waiting waiting) {
+        DeclarationSnippet snippet = waiting.snippet();
+        return new Result.Declared(
+                snippet.source().strip(), kind(snippet.subKind()), name(snippet), "created", waiting.missing());
+    }
+
+    static String name(DeclarationSnippet snippet) {
+        return snippet instanceof MethodSnippet method
+                ? method.name() + "(" + method.parameterTypes() + ")"
+                : snippet.name();
+    }
+
+    private static String change(SnippetEvent event, List<SnippetEvent> events) {
+        if (!event.previousStatus().isActive()) {
+            return "created";
+        }
+        // To JShell each change is a new signature here, since our JVM never redefines a class.
+        boolean sameSignature = overwritten(events)
+                .anyMatch(each -> each instanceof MethodSnippet before
+                        && event.snippet() instanceof MethodSnippet after
+                        && before.signature().equals(after.signature()));
+        return sameSignature ? "modified" : "replaced";
+    }
+
+    private static String kind(SubKind kind) {
+        return Texts.of(
+                switch (kind) {
+                    case METHOD_SUBKIND -> "method";
+                    case VAR_DECLARATION_WITH_INITIALIZER_SUBKIND -> "variable";
+                    case ANNOTATION_TYPE_SUBKIND -> "annotation interface";
+                    case CLASS_SUBKIND -> "class";
+                    case INTERFACE_SUBKIND -> "interface";
+                    case ENUM_SUBKIND -> "enum";
+                    default -> kind.name().replace("_SUBKIND", "").toLowerCase(Locale.ROOT);
+                });
+    }
+
+    /** The compiler's errors and warnings for a snippet. */
+    List<CompileProblem> problems(Snippet snippet, String whole, int offset) {
+        return shell.diagnostics(snippet)
+                .map(each -> problem(each, snippet.source(), whole, offset))
+                .toList();
+    }
+
+    private static CompileProblem problem(Diag diag, String source, String whole, int offset) {
+        // "location: class" names JShell's wrapper class, which means nothing to the learner.
+        String message = diag.getMessage(Locale.ROOT)
+                .lines()
+                .filter(line -> !line.strip().startsWith("location:"))
+                .collect(Collectors.joining("\n"));
+        int from = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getStartPosition()));
+        int to = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getEndPosition()));
+        return CompileProblem.at(whole, from, to, message, diag.isError());
+    }
+}

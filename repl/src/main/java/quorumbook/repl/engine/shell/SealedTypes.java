@@ -1,0 +1,186 @@
+package quorumbook.repl.engine.shell;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.ParameterizedTypeTree;
+import com.sun.source.tree.Tree;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.declaration.ParsedMembers;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaWords;
+
+/**
+ * Lets a sealed type have its subclasses in other snippets, as it may in one file. JShell cannot infer a {@code permits} clause, and
+ * with one it rejects most hierarchies in every order. So such a type is compiled as an open one.
+ *
+ * @param snippets the earlier ones, as JShell got them
+ */
+record SealedTypes(Supplier<Stream<String>> snippets) {
+    private static final String KEYWORD = "sealed";
+    private static final Pattern FIRST_CASE = Pattern.compile("(?s)\\bcase\\b.*?(->|:)");
+
+    /** A snippet that has its whole hierarchy inside stays as it is. */
+    String rewritten(String snippet) {
+        return !snippet.contains(KEYWORD) || isSelfContained(snippet) ? snippet : opened(snippet);
+    }
+
+    /** The earlier snippets, rewritten, that were taken for a whole hierarchy to which this snippet now adds a subclass. */
+    List<String> parentsToOpen(String snippet) {
+        return snippets.get()
+                .filter(earlier -> earlier.contains(KEYWORD) && addsSubclass(snippet, earlier))
+                .map(SealedTypes::opened)
+                .toList();
+    }
+
+    /** The error that javac cannot give, since it does not see the {@code permits} clause of an opened type. */
+    Optional<Result> refuseUnlisted(String snippet, String whole, int offset) {
+        List<ClassTree> parents = snippets.get()
+                .filter(each -> each.contains(SnippetEdits.hidden("permits")))
+                .flatMap(each -> ParsedMembers.of(SnippetEdits.written(each)).first(ClassTree.class).stream())
+                .filter(parent -> !parent.getPermitsClause().isEmpty())
+                .toList();
+        if (parents.isEmpty()) {
+            return Optional.empty();
+        }
+        return ParsedMembers.of(snippet)
+                .first(ClassTree.class)
+                .flatMap(type -> parents.stream()
+                        .filter(parent -> supertypes(type).anyMatch(name(parent)::equals))
+                        .filter(parent -> permitted(parent).noneMatch(name(type)::equals))
+                        .findFirst()
+                        .map(parent -> Message.of(
+                                "{0} is sealed, and its permits clause does not list {1}.", name(parent), name(type))))
+                .map(message -> CompileProblem.at(whole, offset, offset + snippet.length(), message, true))
+                .map(problem -> new Result.Rejected(snippet, List.of(problem), Optional.empty()));
+    }
+
+    private boolean isSelfContained(String snippet) {
+        List<ClassTree> types = typesIn(snippet);
+        return types.stream().allMatch(type -> hasItsRelativesAmong(type, types))
+                && snippets.get().noneMatch(other -> addsSubclass(other, snippet));
+    }
+
+    private static boolean hasItsRelativesAmong(ClassTree type, List<ClassTree> types) {
+        if (has(type, Modifier.NON_SEALED)) {
+            return types.stream().anyMatch(other -> has(other, Modifier.SEALED) && isSubclass(type, other));
+        }
+        List<String> subclasses = types.stream()
+                .filter(other -> isSubclass(other, type))
+                .map(SealedTypes::name)
+                .toList();
+        return !has(type, Modifier.SEALED)
+                || (!subclasses.isEmpty() && permitted(type).allMatch(subclasses::contains));
+    }
+
+    /** To a sealed type without {@code permits}. Another version of the same declaration adds nothing. */
+    private static boolean addsSubclass(String snippet, String parents) {
+        List<ClassTree> types = typesIn(parents);
+        return types.stream()
+                .filter(parent -> has(parent, Modifier.SEALED)
+                        && parent.getPermitsClause().isEmpty())
+                .filter(parent -> snippet.contains(name(parent)))
+                .anyMatch(parent -> {
+                    List<ClassTree> added = typesIn(snippet);
+                    return added.stream().map(SealedTypes::name).noneMatch(name(parent)::equals)
+                            && added.stream().anyMatch(type -> isSubclass(type, parent));
+                });
+    }
+
+    private static String opened(String snippet) {
+        SnippetEdits edits = new SnippetEdits(snippet);
+        edits.declaration(ClassTree.class).stream()
+                .flatMap(SealedTypes::withNested)
+                .forEach(type -> {
+                    edits.hide(type.getModifiers(), "(?:non-)?" + KEYWORD);
+                    if (has(type, Modifier.SEALED)) {
+                        edits.hidePermitsClause(type);
+                    }
+                });
+        return edits.result();
+    }
+
+    /**
+     * Since Java 21, a switch over a sealed type needs no {@code default}, but one over an open type does.
+     *
+     * @param offset where the snippet begins in the text that the problems refer to
+     * @return the snippet with that case added; empty if it has other errors
+     */
+    Optional<String> withDefaultCases(String snippet, List<CompileProblem> problems, int offset) {
+        if (!lacksOnlyDefaultCases(problems)) {
+            return Optional.empty();
+        }
+        SnippetEdits edits = new SnippetEdits(snippet);
+        for (CompileProblem error : errors(problems)) {
+            int start = error.from() - offset;
+            String code = new JavaWords(snippet.substring(start, error.to() - offset)).code();
+            Matcher firstCase = FIRST_CASE.matcher(code);
+            if (firstCase.find()) {
+                // The last case of a statement may fall through into the default.
+                boolean staysEmpty =
+                        firstCase.group(1).equals(":") && error.message().contains("statement");
+                edits.insert(
+                        start + code.length() - 1,
+                        "default " + firstCase.group(1) + (staysEmpty ? "" : " throw new IllegalStateException();"));
+            }
+        }
+        return Optional.of(edits.result());
+    }
+
+    boolean lacksOnlyDefaultCases(List<CompileProblem> problems) {
+        return !errors(problems).isEmpty()
+                && errors(problems).stream()
+                        .allMatch(each -> each.message().endsWith("cover all possible input values"))
+                && snippets.get().anyMatch(each -> each.contains(SnippetEdits.hidden(KEYWORD)));
+    }
+
+    private static List<CompileProblem> errors(List<CompileProblem> problems) {
+        return problems.stream().filter(CompileProblem::isError).toList();
+    }
+
+    private static List<ClassTree> typesIn(String snippet) {
+        return ParsedMembers.of(snippet).first(ClassTree.class).stream()
+                .flatMap(SealedTypes::withNested)
+                .toList();
+    }
+
+    private static Stream<ClassTree> withNested(ClassTree type) {
+        return Stream.concat(
+                Stream.of(type),
+                type.getMembers().stream()
+                        .filter(ClassTree.class::isInstance)
+                        .flatMap(member -> withNested((ClassTree) member)));
+    }
+
+    private static boolean has(ClassTree type, Modifier modifier) {
+        return type.getModifiers().getFlags().contains(modifier);
+    }
+
+    private static boolean isSubclass(ClassTree type, ClassTree parent) {
+        return supertypes(type).map(SealedTypes::unqualified).anyMatch(name(parent)::equals);
+    }
+
+    private static Stream<String> permitted(ClassTree type) {
+        return type.getPermitsClause().stream().map(each -> unqualified(each.toString()));
+    }
+
+    private static String name(ClassTree type) {
+        return type.getSimpleName().toString();
+    }
+
+    private static String unqualified(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    private static Stream<String> supertypes(ClassTree type) {
+        return Stream.<Tree>concat(Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
+                .map(each -> each instanceof ParameterizedTypeTree generic ? generic.getType() : each)
+                .map(Tree::toString);
+    }
+}

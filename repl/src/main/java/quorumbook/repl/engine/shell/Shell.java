@@ -1,0 +1,135 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.List;
+import java.util.Optional;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.source.SnippetLine;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaFile;
+
+/**
+ * Compiles the learner's snippets and source files, in this JVM or in a compiler JVM. Not thread-safe. Only the prompt needs
+ * definitions, completion and Javadoc, so a compiler JVM offers none.
+ */
+public interface Shell extends AutoCloseable {
+    /** Opens one in this JVM. */
+    static Shell open(AgentLink link, String classPath, List<String> compilerOptions) {
+        return LocalShell.open(link, classPath, compilerOptions);
+    }
+
+    /** Splits off the first snippet of a source. */
+    Piece analyze(String source);
+
+    /**
+     * The first snippet of a source, and the rest.
+     *
+     * @param snippet empty if there is none, or the text is not Java
+     * @param remaining what follows it
+     */
+    record Piece(Completeness completeness, Optional<String> snippet, String remaining) {}
+
+    /** Whether the last snippet of the source is complete. */
+    default Completeness completeness(String source) {
+        String rest = source;
+        boolean any = false;
+        while (true) {
+            Piece piece = analyze(rest);
+            if (piece.completeness() == Completeness.EMPTY) {
+                return any ? Completeness.COMPLETE : Completeness.EMPTY;
+            }
+            if (piece.completeness() != Completeness.COMPLETE
+                    || piece.remaining().isEmpty()) {
+                return piece.completeness();
+            }
+            any = true;
+            rest = piece.remaining();
+        }
+    }
+
+    /** Evaluates a predefined snippet. The result is empty if it succeeded. */
+    Optional<Result> preload(String source);
+
+    /** As {@link #preload}, and the snippet runs again after each restart of the learner's JVM. */
+    Optional<Result> preloadEachTime(String source);
+
+    /** Whether a preloaded variable is there and not replaced by one of the learner's. */
+    boolean hasPreloaded(String name);
+
+    void drop(String name);
+
+    /** Removes the learner's definitions of that name, and tells whether there were any. */
+    boolean dropOwn(String name);
+
+    /**
+     * Evaluates one snippet, or source files. For the latter, an empty result means that they must be given as {@link #snippetsOf}.
+     *
+     * @param whole all that was typed, which problems are placed in
+     * @param offset where in it the snippet begins
+     */
+    Optional<Result> evaluate(String snippetSource, String whole, int offset);
+
+    /**
+     * Compiles again the declarations that wait for a later one.
+     *
+     * @return those that now turn out to have an error of their own, and notes on what the last declaration did to earlier ones
+     */
+    List<Result> retryWaiting();
+
+    /**
+     * Compiles one snippet and runs nothing; afterwards the session is as it was before.
+     *
+     * @throws NotRunnableException if the compiler does not take it
+     */
+    CapturedCommands capture(String source) throws NotRunnableException;
+
+    /**
+     * The commands that initialize the learner's variables again, for those whose initializers do not act on the
+     * cluster.
+     */
+    List<byte[]> initializers();
+
+    /** Describes the first of the learner's methods that {@code source} mentions and that cannot run yet. */
+    Optional<String> unfinished(String source);
+
+    /** The errors of the learner's latest version of what that call would run, if it did not compile. */
+    Optional<Result> compileError(String call);
+
+    List<Variable> variables();
+
+    List<String> snippets();
+
+    /** The snippets that declare something, and can be evaluated again elsewhere without side effects. */
+    default List<String> definitions() {
+        return List.of();
+    }
+
+    /** Makes these definitions the latest, so that a check calls their methods. Only the prompt changes between lessons. */
+    default void prefer(List<String> definitions) {}
+
+    /** The imports and types after a package declaration, one by one. */
+    default List<String> snippetsOf(JavaFile file) {
+        return new InputReader(java -> completeness(java) == Completeness.INCOMPLETE)
+                .split(file.text().substring(file.packageEnd()));
+    }
+
+    /** Those definitions that the source uses, directly or through others. */
+    default List<String> definitionsUsedBy(String source) {
+        return List.of();
+    }
+
+    /** The line of the learner's snippet that became this line of a generated class, if that is certain. */
+    Optional<SnippetLine> snippetLine(String className, int line);
+
+    default List<Completion> complete(String source, int cursor) {
+        return List.of();
+    }
+
+    default List<JavadocEntry> explain(String source, int cursor) {
+        return List.of();
+    }
+
+    @Override
+    void close();
+}

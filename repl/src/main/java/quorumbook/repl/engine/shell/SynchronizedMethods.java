@@ -1,0 +1,34 @@
+package quorumbook.repl.engine.shell;
+
+import com.sun.source.tree.MethodTree;
+import javax.lang.model.element.Modifier;
+
+/**
+ * Makes all {@code synchronized} methods outside of classes share one lock, as the methods of one class do. JShell refuses the
+ * modifier or, in later JDKs, gives each method a lock of its own.
+ */
+final class SynchronizedMethods {
+    private static final String KEYWORD = "synchronized";
+
+    /** The learner's class loader is the one object that each worker has to itself. */
+    private static final String ENTER = "{ synchronized (new Object() {}.getClass().getClassLoader()) ";
+
+    private SynchronizedMethods() {}
+
+    /** Any other snippet stays as it is. */
+    static String rewritten(String snippet) {
+        if (!snippet.contains(KEYWORD)) {
+            return snippet;
+        }
+        SnippetEdits edits = new SnippetEdits(snippet);
+        edits.declaration(MethodTree.class)
+                .filter(method -> method.getBody() != null
+                        && method.getModifiers().getFlags().contains(Modifier.SYNCHRONIZED))
+                .ifPresent(method -> {
+                    edits.hide(method.getModifiers(), KEYWORD);
+                    edits.insert(edits.parsed().start(method.getBody()), ENTER);
+                    edits.insert(edits.parsed().end(method.getBody()), "}");
+                });
+        return edits.result();
+    }
+}

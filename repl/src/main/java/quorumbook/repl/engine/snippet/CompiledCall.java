@@ -1,0 +1,52 @@
+package quorumbook.repl.engine.snippet;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.Predefined.PredefinedVariable;
+import quorumbook.repl.engine.shell.CapturedCommands;
+import quorumbook.repl.engine.shell.Shell;
+
+/**
+ * The commands with which a worker runs one call of the learner's program.
+ *
+ * @param definitions define all classes; none of the learner's code runs
+ * @param openings open {@code zk} and the like
+ * @param initializers initialize the learner's variables, where that does not act on the cluster
+ * @param invocations make the call
+ */
+public record CompiledCall(
+        List<byte[]> definitions, List<Opening> openings, List<byte[]> initializers, List<byte[]> invocations) {
+    public CompiledCall {
+        definitions = List.copyOf(definitions);
+        openings = List.copyOf(openings);
+        initializers = List.copyOf(initializers);
+        invocations = List.copyOf(invocations);
+    }
+
+    /** Gives a predefined variable its value, once in each JVM. */
+    public record Opening(String variable, List<byte[]> invocations) {}
+
+    static CompiledCall of(Shell shell, List<byte[]> defined, List<PredefinedVariable> mentioned, String call)
+            throws NotRunnableException {
+        CapturedCommands called = shell.capture(call);
+        Optional<String> unfinished = shell.unfinished(call);
+        if (unfinished.isPresent()) {
+            throw new NotRunnableException(unfinished.get());
+        }
+        List<byte[]> definitions = new ArrayList<>(defined);
+        List<Opening> openings = new ArrayList<>();
+        for (PredefinedVariable each : mentioned) {
+            CapturedCommands opening = shell.capture(each.opening());
+            definitions.addAll(opening.loads());
+            openings.add(new Opening(each.name(), opening.invocations()));
+        }
+        definitions.addAll(called.loads());
+        List<byte[]> initializers = new ArrayList<>();
+        shell.initializers()
+                .forEach(each -> (each[0] == CommandType.LOAD.ordinal() ? definitions : initializers).add(each));
+        return new CompiledCall(definitions, openings, initializers, called.invocations());
+    }
+}

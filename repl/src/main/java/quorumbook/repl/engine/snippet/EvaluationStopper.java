@@ -1,0 +1,62 @@
+package quorumbook.repl.engine.snippet;
+
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.result.Result;
+
+/** Asks an evaluation to stop, repeatedly, and kills its JVM if it does not. */
+final class EvaluationStopper implements AutoCloseable {
+    /** How long a snippet may take to stop before its JVM is ended. */
+    private static final Duration GRACE = Duration.ofMillis(1500);
+
+    /** With the time that the agent gives to shutdown hooks and to closing clients. */
+    private static final Duration PROGRAM_GRACE = Duration.ofSeconds(5);
+
+    private static final long RESEND_MILLIS = 100;
+
+    private final SnippetJvm jvm;
+    private final ScheduledThreadPoolExecutor clock = DaemonThreads.scheduler("learner-clock", 2);
+
+    EvaluationStopper(SnippetJvm jvm) {
+        this.jvm = jvm;
+    }
+
+    /** Stops it after that time, unless the future is cancelled. */
+    Future<?> stopAfter(Duration limit, RunningEvaluation run) {
+        return clock.schedule(() -> requestStop(run, Result.Cause.TIME_LIMIT), limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns at once. */
+    void requestStop(RunningEvaluation run, Result.Cause cause) {
+        if (run.requestStop(cause)) {
+            Duration grace = jvm.stopEndsProgram() ? PROGRAM_GRACE : GRACE;
+            // A separate task, because sending a stop blocks if the JVM no longer reads.
+            Future<?> end = clock.schedule(() -> killUnlessFinished(run), grace.toMillis(), TimeUnit.MILLISECONDS);
+            run.whenFinished(() -> end.cancel(false));
+            clock.execute(() -> sendStop(run));
+        }
+    }
+
+    private void killUnlessFinished(RunningEvaluation run) {
+        if (!run.isFinished()) {
+            jvm.kill(KillReason.STOP_INCOMPLETE);
+        }
+    }
+
+    /** Repeated, because the agent cannot stop a snippet that is still being compiled. */
+    private void sendStop(RunningEvaluation run) {
+        if (!run.isFinished()) {
+            jvm.stop();
+            Future<?> unused = clock.schedule(() -> sendStop(run), RESEND_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Override
+    public void close() {
+        clock.shutdownNow();
+    }
+}

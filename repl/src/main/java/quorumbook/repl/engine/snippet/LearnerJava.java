@@ -1,0 +1,355 @@
+package quorumbook.repl.engine.snippet;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.Predefined.PredefinedVariable;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.compiler.CompilerPool;
+import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.AgentLink;
+import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.shell.Completion;
+import quorumbook.repl.engine.shell.Shell;
+import quorumbook.repl.engine.shell.Variable;
+import quorumbook.repl.engine.source.SnippetLine;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
+
+/**
+ * Evaluates the learner's Java, and survives whatever that does. Thread-safe: callers take turns, except that {@link
+ * #interrupt} never waits.
+ */
+public final class LearnerJava implements AutoCloseable {
+    private static final long COMPLETION_MILLIS = 400;
+
+    private final LearnerSettings settings;
+    private final SnippetJvm jvm;
+    private final EvaluationStopper stopper;
+
+    // JShell is not thread-safe. This lock guards the shell and everything that uses it.
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private final Shell shell;
+    private final Preloader preloader;
+    /** Calls that were compiled since the learner's last snippet. */
+    private final Map<String, CompiledCall> compiled = new HashMap<>();
+
+    private final Set<String> calledByTrials = new HashSet<>();
+    private boolean closed;
+
+    private volatile Optional<RunningEvaluation> current = Optional.empty();
+
+    LearnerJava(LearnerSettings settings, SnippetJvm jvm) {
+        this(settings, jvm, link -> Shell.open(link, settings.spec().joinedClassPath(), List.of()));
+    }
+
+    private LearnerJava(LearnerSettings settings, SnippetJvm jvm, Function<AgentLink, Shell> openShell) {
+        this.settings = settings;
+        this.jvm = jvm;
+        this.stopper = new EvaluationStopper(jvm);
+        this.shell = openShell.apply(new SnippetJvmLink(jvm, () -> current));
+        this.preloader = new Preloader(jvm, shell, () -> current, compiled::clear);
+    }
+
+    /** For untrusted code, which is compiled in a compiler JVM of that pool. */
+    public static LearnerJava open(LearnerSettings settings, Output output, CompilerPool compilers) {
+        SnippetJvm jvm = new SnippetJvm(settings.spec(), output);
+        jvm.start();
+        return new LearnerJava(
+                settings, jvm, link -> compilers.openShell(link, settings.spec(), settings.compilerOptions()));
+    }
+
+    /** Starts the learner's JVM and opens JShell meanwhile. It takes about 0.1 s, and does not wait for the JVM. */
+    public static LearnerJava open(LearnerSettings settings, Output output) {
+        SnippetJvm jvm = new SnippetJvm(settings.spec(), output);
+        jvm.start();
+        return new LearnerJava(settings, jvm);
+    }
+
+    /** Evaluates the predefined snippets now, so that the learner's first snippet is quick. */
+    public void warmUp() {
+        locked(() -> preloader.prepare(""));
+    }
+
+    /** From the next snippet on, {@code zk}, {@code admin} and the rest belong to this cluster. Does not wait. */
+    public void connect(Connections cluster) {
+        preloader.setCluster(cluster);
+    }
+
+    /** Whether the source can be run as it is; does not need the learner's JVM. */
+    public Completeness completeness(String source) {
+        return locked(() -> shell.completeness(source));
+    }
+
+    /** Evaluates each snippet of the source in turn, up to the first that does not succeed. */
+    public Evaluation evaluate(String source) {
+        return locked(() -> {
+            RunningEvaluation run = new RunningEvaluation();
+            current = Optional.of(run);
+            compiled.clear();
+            Optional<Future<?>> limit = settings.snippetLimit().map(each -> stopper.stopAfter(each, run));
+            try {
+                return new Evaluation(evaluateAll(source, run));
+            } finally {
+                current = Optional.empty();
+                run.finish();
+                if (run.ending().isPresent()) {
+                    // At once, so that it is up by the time that the next line is typed.
+                    jvm.start();
+                }
+                limit.ifPresent(each -> each.cancel(false));
+            }
+        });
+    }
+
+    /**
+     * Compiles a trial's call for a worker, with all current definitions. It runs nothing.
+     *
+     * @throws NotRunnableException if the call does not compile
+     */
+    public CompiledCall compile(String call, OpenedFiles files) throws NotRunnableException {
+        lock.lock();
+        try {
+            preloader.declare(call);
+            new JavaWords(call).names().forEach(calledByTrials::add);
+            Optional<CompiledCall> known = Optional.ofNullable(compiled.get(call));
+            if (known.isPresent()) {
+                return known.get();
+            }
+            if (shell.compileError(call).orElse(null) instanceof Result.Rejected broken) {
+                throw new NotRunnableException(files.describe(broken));
+            }
+            List<String> all =
+                    Stream.concat(shell.snippets().stream(), Stream.of(call)).toList();
+            List<PredefinedVariable> mentioned = preloader.mentionedIn(all);
+            CompiledCall made = CompiledCall.of(shell, jvm.definitions(), mentioned, call);
+            compiled.put(call, made);
+            return made;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Removes the learner's definitions of that name, and tells whether there were any. */
+    public boolean drop(String name) {
+        return locked(() -> {
+            compiled.clear();
+            return shell.dropOwn(name);
+        });
+    }
+
+    /** Whether stopping a later snippet also runs its shutdown hooks, and ends the threads and clients that it has made. */
+    public void stopEndsProgram(boolean ends) {
+        jvm.stopEndsProgram(ends);
+    }
+
+    public Optional<SnippetLine> snippetLine(String className, int line) {
+        return locked(() -> closed ? Optional.empty() : shell.snippetLine(className, line));
+    }
+
+    /** Stops the snippet that runs now, if one does, and tells whether one did. Returns at once. */
+    public boolean interrupt() {
+        Optional<RunningEvaluation> run = current;
+        run.ifPresent(each -> stopper.requestStop(each, Result.Cause.INTERRUPTED));
+        return run.isPresent();
+    }
+
+    /** Closes the learner's JVM and its sessions, and starts another with the same definitions. */
+    public void restart() {
+        interrupt();
+        locked(() -> {
+            jvm.restart();
+            preloader.forgetPreviousCluster();
+            calledByTrials.clear();
+            return true;
+        });
+    }
+
+    public List<Completion> complete(String source, int cursor) {
+        return tryLocked(() -> shell.complete(source, cursor), List.of());
+    }
+
+    /** What is known of the class or the call at the cursor. */
+    public List<JavadocEntry> explain(String source, int cursor) {
+        return tryLocked(() -> shell.explain(source, cursor), List.of());
+    }
+
+    /** The learner's own variables, not {@code zk} and the like. */
+    public List<Variable> variables() {
+        return locked(shell::variables);
+    }
+
+    /** The learner's own snippets that still hold, oldest first. */
+    public List<String> snippets() {
+        return locked(shell::snippets);
+    }
+
+    /** The snippets that another shell must evaluate to have the same definitions. */
+    public List<String> definitions() {
+        return locked(shell::definitions);
+    }
+
+    /** Makes a check call the methods of these definitions, where another lesson has some of the same name. */
+    public void prefer(List<String> definitions) {
+        locked(() -> {
+            compiled.clear();
+            shell.prefer(definitions);
+            return true;
+        });
+    }
+
+    /** The definitions that this source uses, and those that a trial has called since the last {@link #restart}. */
+    public List<String> definitionsUsedBy(String source) {
+        return locked(() -> shell.definitionsUsedBy(String.join(" ", calledByTrials) + "\n" + source));
+    }
+
+    /** The id of the session of {@code zk}; empty until a snippet has mentioned {@code zk}. */
+    public OptionalLong zooKeeperSession() {
+        return locked(() -> {
+            try {
+                long id = preloader.hasOpened(Predefined.ZK) ? jvm.session() : 0;
+                return id == 0 ? OptionalLong.empty() : OptionalLong.of(id);
+            } catch (JvmExitedException e) {
+                return OptionalLong.empty();
+            }
+        });
+    }
+
+    /** The total time spent waiting for JVMs to start. */
+    public Duration waited() {
+        return jvm.waited();
+    }
+
+    /** The processor time that the learner's JVM has used so far, as far as this machine tells. */
+    public Duration cpu() {
+        return jvm.cpu();
+    }
+
+    /** How many JVMs took the place of one that ended. */
+    public long restarts() {
+        return jvm.restarts();
+    }
+
+    /** Ends the learner's JVM. A snippet that runs is not waited for. */
+    @Override
+    public void close() {
+        stopper.close();
+        if (current.isPresent() || !lock.tryLock()) {
+            jvm.kill(KillReason.CLOSED);
+            lock.lock();
+        }
+        try {
+            if (!closed) {
+                closed = true;
+                jvm.close();
+                shell.close();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private List<Result> evaluateAll(String source, RunningEvaluation run) {
+
+        Optional<Result> unprepared = preloader.prepare(source);
+        if (unprepared.isPresent()) {
+            return List.of(abortedOr(unprepared.get(), source, run));
+        }
+        Advice advice = new Advice(shell::snippets);
+        return JavaSources.of(source)
+                .map(files -> evaluateFiles(source, files, run))
+                .orElseGet(() -> evaluateSnippets(source, run))
+                .stream()
+                .flatMap(result -> Stream.concat(Stream.of(result), advice.after(result).stream()))
+                .toList();
+    }
+
+    private List<Result> evaluateFiles(String source, JavaSources files, RunningEvaluation run) {
+        List<Result> results = new ArrayList<>();
+        shell.evaluate(source, source, 0).ifPresent(results::add);
+        if (results.isEmpty()) {
+            shell.snippetsOf(files.files().get(0)).forEach(each -> results.addAll(evaluateSnippets(each, run)));
+        } else {
+            results.addAll(shell.retryWaiting());
+        }
+        return results;
+    }
+
+    private List<Result> evaluateSnippets(String source, RunningEvaluation run) {
+        List<Result> results = new ArrayList<>();
+        String rest = source;
+        while (!rest.isBlank()) {
+            Shell.Piece piece = shell.analyze(rest);
+            // Incomplete or invalid text is evaluated too, because the compiler gives the best error message.
+            String snippet = piece.snippet().orElse(rest);
+            int offset = source.length() - rest.length();
+            Optional<Result> result =
+                    shell.evaluate(snippet, source, offset).map(each -> abortedOr(each, snippet, run));
+            if (result.isEmpty() && run.stopRequest().isPresent()) {
+                result = Optional.of(run.aborted(snippet.strip()));
+            }
+            result.ifPresent(results::add);
+            if (result.filter(each ->
+                            each instanceof Result.Declared || each.source().startsWith("import"))
+                    .isPresent()) {
+                results.addAll(shell.retryWaiting());
+            }
+            if (result.filter(each -> !each.succeeded()).isPresent()) {
+                break;
+            }
+            rest = piece.snippet().isEmpty() ? "" : piece.remaining();
+        }
+        return results;
+    }
+
+    private static Result abortedOr(Result result, String source, RunningEvaluation run) {
+        return run.wasAborted() ? run.aborted(source.strip()) : result;
+    }
+
+    private <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** For completion and Javadoc, which are useless if they come late. */
+    private <T> T tryLocked(Supplier<T> work, T otherwise) {
+        try {
+            if (!lock.tryLock(COMPLETION_MILLIS, TimeUnit.MILLISECONDS)) {
+                return otherwise;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return otherwise;
+        }
+        try {
+            preloader.prepare("");
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package quorumbook.repl.engine.snippet;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.JvmSpec;
+
+/**
+ * The settings of the JVMs that run the learner's code.
+ *
+ * @param snippetLimit how long one snippet may run; empty for no limit
+ * @param release the release of Java that the code is compiled for; empty for this JVM's own
+ */
+public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, OptionalInt release) {
+    private static final int DEFAULT_HEAP_MEGABYTES = 256;
+    private static final List<String> OPTIONS =
+            List.of("-Dslf4j.provider=quorumbook.agent.client.Slf4jProvider", "-Dslf4j.internal.verbosity=ERROR");
+
+    /** A process with those libraries, on this JVM's JDK, without a time limit. */
+    public static LearnerSettings of(List<Path> classPath) {
+        JvmSpec spec = new JvmSpec(JvmSpec.ownJavaHome(), classPath, DEFAULT_HEAP_MEGABYTES, Optional.empty(), OPTIONS);
+        return new LearnerSettings(spec, Optional.empty(), OptionalInt.empty());
+    }
+
+    public LearnerSettings withHeap(int megabytes) {
+        return with(megabytes, spec.archive());
+    }
+
+    public LearnerSettings withArchive(Path path) {
+        return with(spec.heapMegabytes(), Optional.of(path));
+    }
+
+    private LearnerSettings with(int heap, Optional<Path> archive) {
+        JvmSpec changed = new JvmSpec(spec.javaHome(), spec.classPath(), heap, archive, OPTIONS, spec.launcher());
+        return new LearnerSettings(changed, snippetLimit, release);
+    }
+
+    public LearnerSettings withSnippetLimit(Duration limit) {
+        return new LearnerSettings(spec, Optional.of(limit), release);
+    }
+
+    public LearnerSettings on(JvmLauncher launcher) {
+        return new LearnerSettings(spec.on(launcher), snippetLimit, release);
+    }
+
+    /** For a launcher whose JVMs run that release of Java. */
+    public LearnerSettings on(JvmLauncher launcher, int java) {
+        return new LearnerSettings(spec.on(launcher), snippetLimit, OptionalInt.of(java));
+    }
+
+    /** None, unless the JVM that will load the classes is older than the compiler. */
+    List<String> compilerOptions() {
+        if (release.isEmpty() || release.getAsInt() >= Runtime.version().feature()) {
+            return List.of();
+        }
+        // With --release, each snippet would take four times as long.
+        String java = Integer.toString(release.getAsInt());
+        return List.of("-source", java, "-target", java);
+    }
+}

@@ -1,0 +1,106 @@
+package quorumbook.repl.engine.snippet;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.source.SnippetLine;
+import quorumbook.repl.input.JavaSources;
+
+/** The latest text of the files that were run. A snippet is found in them by its text, since it does not know where it came from. */
+public final class OpenedFiles {
+    private static final int MAX_FILES = 20;
+
+    // Guarded by this. The latest is first.
+    private final Deque<File> files = new ArrayDeque<>();
+
+    private record File(String name, String text, List<String> lines) {}
+
+    /** @param line counted from 1 */
+    public record Position(String file, int line) {}
+
+    public void add(Path file, String text) {
+        add(String.valueOf(file.getFileName()), text);
+    }
+
+    /** @param name empty if it is not known */
+    public synchronized void add(String name, String text) {
+        files.removeIf(file -> file.name().equals(name));
+        if (text.lines().anyMatch(JavaSources::beginsFile)) {
+            // Source files carry their own names and line numbers.
+            return;
+        }
+        files.addFirst(new File(
+                name,
+                text.replace("\r\n", "\n"),
+                text.lines().map(String::strip).toList()));
+        if (files.size() > MAX_FILES) {
+            files.removeLast();
+        }
+    }
+
+    /** By their names, the latest first. */
+    public synchronized Map<String, String> texts() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        files.forEach(file -> texts.put(file.name(), file.text()));
+        return texts;
+    }
+
+    /** The first error of a declaration, with its file and line where those are known. */
+    String describe(Result.Rejected broken) {
+        CompileProblem first = broken.problems().get(0);
+        String error = CompileProblem.inAClause(List.of(first));
+        int index = first.file().isEmpty()
+                ? broken.source()
+                        .lines()
+                        .map(String::strip)
+                        .toList()
+                        .indexOf(first.lineText().strip())
+                : first.line() - 1;
+        Position position = find(new SnippetLine(broken.source(), Math.max(0, index)))
+                .orElse(new Position(first.file(), first.line()));
+        return position.file().isEmpty()
+                ? Message.of(
+                        "the line \"{0}\" does not compile: {1}",
+                        first.lineText().strip(), error)
+                : Message.of("{0}:{1} does not compile: {2}", position.file(), position.line(), error);
+    }
+
+    /** Empty unless the latest file that has the whole snippet has it exactly once. */
+    public synchronized Optional<Position> find(SnippetLine line) {
+        // JShell adds a missing semicolon.
+        List<String> snippet = line.source()
+                .stripTrailing()
+                .replaceFirst(";\\z", "")
+                .lines()
+                .map(String::strip)
+                .toList();
+        for (File file : files) {
+            int[] starts = IntStream.rangeClosed(0, file.lines().size() - snippet.size())
+                    .filter(start -> matches(file.lines().subList(start, start + snippet.size()), snippet))
+                    .limit(2)
+                    .toArray();
+            if (starts.length > 0) {
+                return starts.length == 1
+                        ? Optional.of(new Position(file.name(), starts[0] + line.index() + 1))
+                        : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A snippet may share its first and last line with others. */
+    private static boolean matches(List<String> lines, List<String> snippet) {
+        return IntStream.range(0, snippet.size())
+                .allMatch(index -> index == 0 || index == snippet.size() - 1
+                        ? lines.get(index).contains(snippet.get(index))
+                        : lines.get(index).equals(snippet.get(index)));
+    }
+}

@@ -1,0 +1,153 @@
+package quorumbook.repl.engine.snippet;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.Predefined.PredefinedVariable;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Shell;
+import quorumbook.repl.input.JavaSources;
+
+/**
+ * Declares each {@link Predefined} name when a source first needs it, and connects the JVM to the current cluster.
+ * Except for {@link #setCluster}, callers must hold the shell's lock.
+ */
+final class Preloader {
+    private final SnippetJvm jvm;
+    private final Shell shell;
+    private final Supplier<Optional<RunningEvaluation>> current;
+    private final Runnable reconnected;
+    private final List<PredefinedVariable> opened = new ArrayList<>();
+    private Connections applied = Connections.none();
+    private final Set<List<String>> declared = new HashSet<>();
+
+    private volatile Connections connections = Connections.none();
+
+    /**
+     * @param current the running evaluation
+     * @param reconnected is run when the cluster changes, which outdates compiled calls
+     */
+    Preloader(SnippetJvm jvm, Shell shell, Supplier<Optional<RunningEvaluation>> current, Runnable reconnected) {
+        this.jvm = jvm;
+        this.shell = shell;
+        this.current = current;
+        this.reconnected = reconnected;
+    }
+
+    /** Takes effect with the next source. Any thread may call it, and it never blocks. */
+    void setCluster(Connections cluster) {
+        connections = cluster;
+    }
+
+    /** Whether that variable has its value. */
+    boolean hasOpened(PredefinedVariable variable) {
+        return opened.contains(variable);
+    }
+
+    /** If the cluster has changed, keeps the next JVM from opening clients of the previous one. */
+    void forgetPreviousCluster() {
+        if (!connections.equals(applied)) {
+            opened.clear();
+            jvm.forgetRepeatedInvocations();
+        }
+    }
+
+    /** The variables that the inputs mention. A learner's variable of the same name replaces ours only for snippets. */
+    List<PredefinedVariable> mentionedIn(List<String> inputs) {
+        List<PredefinedVariable> mentioned = new ArrayList<>();
+        for (PredefinedVariable variable : Predefined.variables(applied)) {
+            List<String> users = inputs.stream().filter(variable::isMentionedIn).toList();
+            if (!users.isEmpty() && shell.hasPreloaded(variable.name())) {
+                mentioned.add(variable);
+            } else if (users.stream().anyMatch(each -> JavaSources.of(each).isPresent())) {
+                mentioned.add(variable.forSourceFilesOnly());
+            }
+        }
+        return mentioned;
+    }
+
+    /**
+     * Declares what the source needs, and opens the predefined clients that it mentions. Returns a failure to do so.
+     */
+    Optional<Result> prepare(String source) {
+        declare(source);
+        for (PredefinedVariable variable : Predefined.variables(applied)) {
+            if (!opened.contains(variable) && variable.isMentionedIn(source) && shell.hasPreloaded(variable.name())) {
+                Optional<Result> failed = shell.preloadEachTime(variable.opening());
+                if (failed.isPresent()
+                        || current.get().filter(RunningEvaluation::wasAborted).isPresent()) {
+                    return failed.or(() -> Optional.of(new Result.Done(source)));
+                }
+                opened.add(variable);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Declares what the source may mention, and gives none of it a value. */
+    void declare(String source) {
+        preloadOnce(Predefined.IMPORTS);
+        Connections wanted = connections;
+        // The cluster's imports come before any method, because each import recompiles all earlier definitions.
+        if (!wanted.equals(applied)) {
+            apply(wanted);
+        }
+        if (!wanted.given().isEmpty() || source.contains("given")) {
+            preloadOnce(Predefined.GIVEN);
+        }
+        if (source.contains("connectString") || source.contains("bootstrapServers")) {
+            preloadOnce(Predefined.ADDRESSES);
+        }
+        if (source.contains("report")) {
+            preloadOnce(Predefined.REPORT);
+        }
+    }
+
+    private void preloadOnce(List<String> sources) {
+        if (declared.add(sources)) {
+            preload(sources);
+        }
+    }
+
+    private void apply(Connections wanted) {
+        opened.clear();
+        reconnected.run();
+        try {
+            jvm.connect(wanted);
+        } catch (JvmExitedException e) {
+            // The next JVM gets the addresses when it starts.
+            current.get().ifPresent(run -> run.jvmEnded(e.ending()));
+        }
+        if (wanted.hasZooKeeper() && !applied.hasZooKeeper()) {
+            preload(Predefined.ZOOKEEPER_IMPORTS);
+            preload(List.of(Predefined.ZK.declaration()));
+        } else if (!wanted.hasZooKeeper()) {
+            shell.drop(Predefined.ZK.name());
+        }
+        if (wanted.hasKafka() && !applied.hasKafka()) {
+            preload(Predefined.KAFKA_IMPORTS);
+            preload(List.of(Predefined.ADMIN.declaration()));
+            preload(Predefined.KAFKA_METHODS);
+        } else if (!wanted.hasKafka()) {
+            shell.drop(Predefined.ADMIN.name());
+        }
+        applied = wanted;
+    }
+
+    private void preload(List<String> sources) {
+        for (String source : sources) {
+            shell.preload(source).ifPresent(result -> {
+                if (current.get().flatMap(RunningEvaluation::stopRequest).isEmpty()
+                        && current.get().filter(RunningEvaluation::wasAborted).isEmpty()) {
+                    throw new IllegalStateException(source + " was not taken: " + result.shown());
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package quorumbook.repl.engine.snippet;
+
+import java.util.Optional;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.jvm.JvmExit;
+import quorumbook.repl.engine.result.Result;
+
+/** The state of one evaluation, shared by the evaluating thread, an interrupting thread and the timer. */
+final class RunningEvaluation {
+    // All guarded by this.
+    private Optional<Result.Cause> stopRequest = Optional.empty();
+    private Optional<JvmExit> ending = Optional.empty();
+    private boolean stopped;
+    private boolean finished;
+    private Runnable onFinish = () -> {};
+
+    /** The first cause counts. Returns whether this was the first. */
+    synchronized boolean requestStop(Result.Cause cause) {
+        boolean first = stopRequest.isEmpty();
+        stopRequest = stopRequest.or(() -> Optional.of(cause));
+        return first;
+    }
+
+    synchronized Optional<Result.Cause> stopRequest() {
+        return stopRequest;
+    }
+
+    synchronized void stopped() {
+        stopped = true;
+    }
+
+    synchronized void jvmEnded(JvmExit how) {
+        ending = Optional.of(how);
+    }
+
+    synchronized Optional<JvmExit> ending() {
+        return ending;
+    }
+
+    /** Whether a snippet was stopped, or its JVM ended. */
+    synchronized boolean wasAborted() {
+        return stopped || ending.isPresent();
+    }
+
+    synchronized void finish() {
+        finished = true;
+        onFinish.run();
+    }
+
+    /** Runs the action at the end of the evaluation, or now if that is past. It replaces an earlier action. */
+    synchronized void whenFinished(Runnable action) {
+        onFinish = action;
+        if (finished) {
+            action.run();
+        }
+    }
+
+    synchronized boolean isFinished() {
+        return finished;
+    }
+
+    /** The result of the snippet that was aborted. */
+    synchronized Result.Ended aborted(String source) {
+        if (ending.isEmpty()) {
+            Result.Cause cause = stopRequest.orElse(Result.Cause.INTERRUPTED);
+            String sentence = cause == Result.Cause.TIME_LIMIT
+                    ? "Stopped: it ran longer than a snippet may."
+                    : "Stopped. Everything defined so far is as it was.";
+            return new Result.Ended(source, cause, sentence, false);
+        }
+        JvmExit exit = ending.get();
+        if (exit.limit().isEmpty() && stopRequest.isPresent() && exit.killed()) {
+            String what = stopRequest.get() == Result.Cause.TIME_LIMIT
+                    ? "The snippet ran longer than a snippet may and did not stop when asked, so its JVM was ended."
+                    : "The snippet did not stop when asked, so its JVM was ended.";
+            return restarted(source, stopRequest.get(), what);
+        }
+        return restarted(source, cause(exit), Texts.of("The learner's JVM {0}.", exit.inWords()));
+    }
+
+    private static Result.Ended restarted(String source, Result.Cause cause, String what) {
+        return new Result.Ended(source, cause, Texts.of("{0} {1}", what, SnippetJvm.DEFINITIONS_ARE_BACK), true);
+    }
+
+    private static Result.Cause cause(JvmExit exit) {
+        if (exit.limit().isPresent()) {
+            return Result.Cause.LIMIT;
+        }
+        if (exit.outOfMemory()) {
+            return Result.Cause.OUT_OF_MEMORY;
+        }
+        if (exit.killed()) {
+            return Result.Cause.KILLED;
+        }
+        return exit.signalled() && !exit.orderly() ? Result.Cause.CRASHED : Result.Cause.EXIT;
+    }
+}

@@ -1,0 +1,263 @@
+package quorumbook.repl.engine.snippet;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.ReportMessage;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.instrument.Instrumenter;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.JvmExit;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.jvm.JvmListener;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.launch.LifecycleLog;
+
+/**
+ * The JVM that runs snippets. When it ends, a new one replaces it and loads all definitions, so that only the values of
+ * variables are lost.
+ */
+final class SnippetJvm implements AutoCloseable {
+    static final String DEFINITIONS_ARE_BACK =
+            "A new one runs: imports, methods and classes are back, variables have their default values.";
+
+    private final JvmSpec spec;
+    private final Output output;
+    private final Consumer<byte[]> observer;
+    private final AtomicLong restarts = new AtomicLong();
+
+    // Guarded by this: the state that a new JVM must get.
+    private final List<byte[]> loaded = new ArrayList<>();
+    private final List<byte[]> repeated = new ArrayList<>();
+    private Connections connected = Connections.none();
+    private boolean restored;
+    private boolean closed;
+
+    private volatile Optional<ChildJvm> jvm = Optional.empty();
+    private volatile Duration waited = Duration.ZERO;
+    private volatile boolean stopEndsProgram;
+
+    SnippetJvm(JvmSpec spec, Output output) {
+        this(spec, output, command -> {});
+    }
+
+    /** @param observer sees each command before it is sent, except those that restore a new JVM */
+    SnippetJvm(JvmSpec spec, Output output, Consumer<byte[]> observer) {
+        this.observer = observer;
+        this.spec = spec;
+        this.output = output;
+    }
+
+    /** Forks a JVM if there is none; does not wait for it. */
+    synchronized void start() {
+        if (closed || jvm.filter(ChildJvm::isAlive).isPresent()) {
+            return;
+        }
+        if (jvm.isPresent()) {
+            restarts.incrementAndGet();
+        }
+        restored = false;
+        try {
+            jvm = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.SNIPPETS, new OutputListener()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(Texts.of("cannot start the learner's JVM: {0}", e.getMessage()), e);
+        }
+    }
+
+    /** The total time spent waiting for JVMs to start. Never blocks. */
+    Duration waited() {
+        return waited;
+    }
+
+    /** The processor time of the current JVM. It starts none. */
+    Duration cpu() {
+        return jvm.map(ChildJvm::cpu).orElse(Duration.ZERO);
+    }
+
+    long restarts() {
+        return restarts.get();
+    }
+
+    /** Sends a command to a JVM that knows all definitions. */
+    byte[] command(byte[] command) throws JvmExitedException {
+        observer.accept(command);
+        byte[] sent = command.clone();
+        if (stopEndsProgram && sent[0] == CommandType.INVOKE.ordinal()) {
+            sent[0] = (byte) CommandType.INVOKE_PROGRAM.ordinal();
+        }
+        return ready().command(sent);
+    }
+
+    void stopEndsProgram(boolean ends) {
+        stopEndsProgram = ends;
+    }
+
+    boolean stopEndsProgram() {
+        return stopEndsProgram;
+    }
+
+    /** Defines classes in this JVM and in each later one. */
+    byte[] load(byte[] load) throws JvmExitedException {
+        observer.accept(load);
+        byte[] reply = ready().commandWithTimeout(Instrumenter.forSnippets(load));
+        if (reply.length > 0 && reply[0] == ReplyType.DONE.ordinal()) {
+            synchronized (this) {
+                boolean isSources = load[0] == CommandType.LOAD_SOURCES.ordinal();
+                // They replace all earlier ones, and any snippet may use them.
+                loaded.removeIf(each -> isSources && each[0] == load[0]);
+                loaded.add(isSources ? 0 : loaded.size(), load);
+            }
+        }
+        return reply;
+    }
+
+    /** The commands that define all current classes, also in a worker. */
+    synchronized List<byte[]> definitions() {
+        return List.copyOf(loaded);
+    }
+
+    /** Each later JVM repeats that invocation after the classes are defined. */
+    synchronized void repeatAfterRestart(byte[] invocation) {
+        repeated.add(invocation);
+    }
+
+    synchronized void forgetRepeatedInvocations() {
+        repeated.clear();
+    }
+
+    /** Gives the addresses to this JVM and each later one, and closes the clients of the previous cluster. */
+    void connect(Connections connections) throws JvmExitedException {
+        synchronized (this) {
+            connected = connections;
+            repeated.clear();
+        }
+        byte[] connection = connection(connections);
+        observer.accept(connection);
+        ChildJvm ready = ready();
+        ready.allowAddresses(connections.addresses(), connections.ensemble());
+        ready.commandWithTimeout(connection);
+    }
+
+    /** The id of the session of {@code zk}; 0 if there is none. */
+    long session() throws JvmExitedException {
+        if (jvm.filter(ChildJvm::isAlive).isEmpty()) {
+            return 0;
+        }
+        byte[] question = Payload.of(CommandType.SESSION);
+        observer.accept(question);
+        try (DataInputStream in = Payload.open(ready().commandWithTimeout(question))) {
+            in.readByte();
+            return Long.parseLong(Wire.readText(in));
+        } catch (IOException | NumberFormatException e) {
+            // The reply was forged, so no session is known.
+            return 0;
+        }
+    }
+
+    void stop() {
+        jvm.ifPresent(ChildJvm::stop);
+    }
+
+    void kill(KillReason reason) {
+        jvm.ifPresent(child -> child.kill(reason));
+    }
+
+    /** Ends this JVM in good order and starts another. */
+    synchronized void restart() {
+        end();
+        start();
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        end();
+    }
+
+    private void end() {
+        Optional<ChildJvm> ending = jvm.filter(ChildJvm::isAlive);
+        if (ending.isEmpty()) {
+            return;
+        }
+        if (!repeated.isEmpty()) {
+            try {
+                // Closes the session, so that its ephemeral znodes go now and not after the session timeout.
+                ending.get().commandWithTimeout(Payload.of(CommandType.CLOSE));
+            } catch (JvmExitedException e) {
+                return;
+            }
+        }
+        ending.get().close();
+    }
+
+    private synchronized ChildJvm ready() throws JvmExitedException {
+        start();
+        ChildJvm ready = jvm.orElseThrow(() -> new IllegalStateException("the learner's Java is closed"));
+        if (!restored) {
+            restored = true;
+            long begun = System.nanoTime();
+            ready.allowAddresses(connected.addresses(), connected.ensemble());
+            ready.commandWithTimeout(connection(connected));
+            waited = waited.plusNanos(System.nanoTime() - begun);
+            for (byte[] each : loaded) {
+                ready.commandWithTimeout(Instrumenter.forSnippets(each));
+            }
+            for (byte[] each : repeated) {
+                ready.command(each);
+            }
+        }
+        return ready;
+    }
+
+    private static byte[] connection(Connections connections) {
+        return Payload.of(CommandType.CONNECT, connections.environment()::write);
+    }
+
+    private final class OutputListener implements JvmListener {
+        @Override
+        public void out(String text) {
+            output.out(text);
+        }
+
+        @Override
+        public void err(String text) {
+            output.err(text);
+        }
+
+        @Override
+        public Optional<String> line() {
+            return output.line("input> ");
+        }
+
+        @Override
+        public void event(String sentence) {
+            output.event(sentence);
+        }
+
+        @Override
+        public void report(ReportMessage reported) {
+            output.event(Texts.of("reported: {0}", (reported.what() + " " + reported.value()).stripTrailing()));
+        }
+
+        @Override
+        public void ended(JvmExit ending) {
+            if (ending.started()) {
+                output.event(Texts.of("the learner's JVM {0}. {1}", ending.inWords(), DEFINITIONS_ARE_BACK));
+                start();
+            }
+        }
+    }
+}

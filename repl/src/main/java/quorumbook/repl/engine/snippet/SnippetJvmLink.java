@@ -1,0 +1,62 @@
+package quorumbook.repl.engine.snippet;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.shell.AgentLink;
+
+/** Sends a shell's commands to the {@link SnippetJvm}, unless the evaluation has been asked to stop. */
+record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> current) implements AgentLink {
+    private static final byte[] STOPPED = Payload.of(ReplyType.STOPPED, "");
+
+    @Override
+    public byte[] perform(byte[] command) {
+        Optional<RunningEvaluation> run = current.get();
+        if (run.flatMap(RunningEvaluation::stopRequest).isPresent()) {
+            run.ifPresent(RunningEvaluation::stopped);
+            return STOPPED;
+        }
+        try {
+            byte[] reply = jvm.command(command);
+            if (reply.length > 0 && reply[0] == STOPPED[0]) {
+                run.ifPresent(RunningEvaluation::stopped);
+            }
+            return reply;
+        } catch (JvmExitedException e) {
+            run.ifPresent(each -> each.jvmEnded(e.ending()));
+            return STOPPED;
+        }
+    }
+
+    /**
+     * Loading runs none of the learner's code, so an exit during it is not the learner's fault, and the load is retried
+     * once.
+     */
+    @Override
+    public byte[] load(byte[] load) {
+        try {
+            return loaded(load);
+        } catch (JvmExitedException e) {
+            return Payload.of(ReplyType.NOT_INSTALLED, out -> {
+                Wire.writeText(out, String.valueOf(e.getMessage()));
+                out.writeInt(0);
+            });
+        }
+    }
+
+    private byte[] loaded(byte[] load) throws JvmExitedException {
+        try {
+            return jvm.load(load);
+        } catch (JvmExitedException e) {
+            return jvm.load(load);
+        }
+    }
+
+    @Override
+    public void repeatAfterRestart(byte[] invocation) {
+        jvm.repeatAfterRestart(invocation);
+    }
+}

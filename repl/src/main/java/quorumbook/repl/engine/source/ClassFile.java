@@ -1,0 +1,97 @@
+package quorumbook.repl.engine.source;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import javax.tools.SimpleJavaFileObject;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** A class that javac compiled from the learner's source file, kept in memory. */
+final class ClassFile extends SimpleJavaFileObject {
+    private final String binaryName;
+    private byte[] bytes = new byte[0];
+
+    ClassFile(String binaryName) {
+        super(URI.create("memory:///Learner.class"), Kind.CLASS);
+        this.binaryName = binaryName;
+    }
+
+    String binaryName() {
+        return binaryName;
+    }
+
+    String packageName() {
+        return binaryName.substring(0, Math.max(0, binaryName.lastIndexOf('.')));
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    @Override
+    public InputStream openInputStream() {
+        return new ByteArrayInputStream(bytes);
+    }
+
+    @Override
+    public OutputStream openOutputStream() {
+        return new ByteArrayOutputStream() {
+            @Override
+            public void close() {
+                bytes = packageName().equals(SourceCompiler.SNIPPET_PACKAGE) ? toByteArray() : opened(toByteArray());
+            }
+        };
+    }
+
+    /** Snippets and a check's calls are in another package, and must reach whatever is not private. */
+    private static byte[] opened(byte[] classFile) {
+        try {
+            ClassWriter writer = new ClassWriter(0);
+            new ClassReader(classFile).accept(new MakePublic(writer), 0);
+            return writer.toByteArray();
+        } catch (IllegalArgumentException e) {
+            // The JDK is newer than ASM. What is declared public still works.
+            return classFile;
+        }
+    }
+
+    private static final class MakePublic extends ClassVisitor {
+        MakePublic(ClassVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        private static int widen(int access) {
+            return (access & Opcodes.ACC_PRIVATE) != 0
+                    ? access
+                    : (access & ~Opcodes.ACC_PROTECTED) | Opcodes.ACC_PUBLIC;
+        }
+
+        @Override
+        public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+            super.visit(version, widen(access), name, signature, parent, interfaces);
+        }
+
+        @Override
+        public void visitInnerClass(String name, String outer, String inner, int access) {
+            super.visitInnerClass(name, outer, inner, widen(access));
+        }
+
+        @Override
+        public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+            return super.visitField(widen(access), name, descriptor, signature, value);
+        }
+
+        @Override
+        public MethodVisitor visitMethod(
+                int access, String name, String descriptor, String signature, String[] thrown) {
+            return super.visitMethod(widen(access), name, descriptor, signature, thrown);
+        }
+    }
+}

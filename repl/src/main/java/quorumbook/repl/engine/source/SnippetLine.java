@@ -1,0 +1,53 @@
+package quorumbook.repl.engine.source;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import jdk.jshell.SourceCodeAnalysis.SnippetWrapper;
+
+/**
+ * A line of a snippet.
+ *
+ * @param index counted from 0
+ */
+public record SnippetLine(String source, int index) {
+    public String text() {
+        return source.lines().skip(index).findFirst().orElse("").strip();
+    }
+
+    /** Maps a line of a class that JShell has generated. Overloaded methods share one class. */
+    public static Optional<SnippetLine> find(Stream<SnippetWrapper> wrappers, String className, int line) {
+        List<SnippetLine> found = wrappers.filter(
+                        wrapper -> (className + "$").startsWith(wrapper.fullClassName() + "$"))
+                .flatMap(wrapper -> in(wrapper, line).stream())
+                .distinct()
+                .toList();
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+
+    /** JShell maps every position to the snippet, even one of generated text or of another overload, so the text is compared. */
+    private static Optional<SnippetLine> in(SnippetWrapper wrapper, int line) {
+        String wrapped = wrapper.wrapped();
+        String source = wrapper.source();
+        int start = Stream.of(wrapped.split("\n", -1))
+                .limit(Math.max(0, line - 1))
+                .mapToInt(text -> text.length() + 1)
+                .sum();
+        int last = -1;
+        int end = wrapped.indexOf('\n', start);
+        for (int at = start; at < end; at++) {
+            int position = wrapper.wrappedToSourcePosition(at);
+            if (!Character.isWhitespace(wrapped.charAt(at))
+                    && wrapper.wrappedToSourcePosition(at + 1) == position + 1) {
+                if (!source.regionMatches(position, wrapped, at, 1)) {
+                    return Optional.empty();
+                }
+                last = position;
+            }
+        }
+        return last < 0
+                ? Optional.empty()
+                : Optional.of(new SnippetLine(
+                        source, (int) source.substring(0, last + 1).lines().count() - 1));
+    }
+}

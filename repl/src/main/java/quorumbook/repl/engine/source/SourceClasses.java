@@ -1,0 +1,248 @@
+package quorumbook.repl.engine.source;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import jdk.jshell.ImportSnippet;
+import jdk.jshell.JShell;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.JavaWords;
+
+/** The source files of a session. It keeps their classes on JShell's class path, imported, and loaded in the learner's JVM. */
+public final class SourceClasses {
+    private final JShell shell;
+    private final SourceCompiler compiler;
+    private final Callbacks callbacks;
+    private final List<Entry> entries = new ArrayList<>();
+    private List<ClassFile> workbookClass = List.of();
+
+    /**
+     * Inputs that declare a type of the same name are compiled together, with the latest version of that type.
+     *
+     * @param sets oldest first
+     */
+    private record Entry(List<SourceSet> sets, List<ClassFile> classes) {
+        /** The latest comes last, so that its import wins. */
+        Stream<ClassFile> topLevel() {
+            return sets.stream()
+                    .flatMap(set -> set.sources().files().stream())
+                    .flatMap(file -> file.qualifiedTypeNames().stream())
+                    .map(name -> name.contains(".") ? name : SourceCompiler.SNIPPET_PACKAGE + "." + name)
+                    .flatMap(name ->
+                            classes.stream().filter(each -> each.binaryName().equals(name)));
+        }
+
+        boolean isImportedBy(ImportSnippet snippet) {
+            return topLevel()
+                    .anyMatch(type -> (snippet.fullname() + ".").startsWith(type.binaryName() + ".")
+                            || snippet.fullname().equals(type.packageName() + ".*"));
+        }
+    }
+
+    /**
+     * What it needs of its shell.
+     *
+     * @param load replaces all classes of source files in the learner's JVM
+     * @param preload evaluates a snippet of ours
+     * @param evaluate evaluates a snippet of the learner's
+     * @param notes tells the learner what happened to an earlier input
+     */
+    public record Callbacks(
+            Consumer<Map<String, byte[]>> load,
+            Consumer<String> preload,
+            Consumer<String> evaluate,
+            Consumer<String> notes) {}
+
+    public SourceClasses(JShell shell, LibraryFiles libraries, List<String> compilerOptions, Callbacks callbacks) {
+        this.shell = shell;
+        this.compiler = new SourceCompiler(libraries, compilerOptions);
+        this.callbacks = callbacks;
+    }
+
+    private Stream<SourceSet> sets() {
+        return entries.stream().flatMap(entry -> entry.sets().stream());
+    }
+
+    public List<String> inputs() {
+        return sets().map(SourceSet::input).toList();
+    }
+
+    public List<String> names(String input) {
+        return sets().filter(each -> each.input().equals(input))
+                .flatMap(each -> each.names().stream())
+                .toList();
+    }
+
+    /** Empty for classes in a script that may use its snippets. JShell has to take those. */
+    public Optional<Result> define(String input, JavaSources sources) {
+        SourceSet added = new SourceSet(input, sources);
+        List<String> names = added.names();
+        List<Entry> replaced = declaring(names);
+        SourceCompiler.Outcome outcome = compile(List.of(added), replaced);
+        JavaFile first = sources.files().get(0);
+        boolean isInScript = !sources.isMarked() && !first.usesWorkbookClass();
+        if (isInScript && usesRedefinedName(input)) {
+            return Optional.empty();
+        }
+        if (!outcome.errors().isEmpty()) {
+            // JShell skips an import that fails, so a released submission could have one that it does not use.
+            boolean onlyImportsFail = sources.files().size() == 1
+                    && !first.usesWorkbookClass()
+                    && outcome.errors().stream().allMatch(CompileProblem::isInAnImport);
+            return onlyImportsFail || (isInScript && outcome.mayNeedSnippets())
+                    ? Optional.empty()
+                    : Optional.of(Advice.rejection(input, outcome.errors()));
+        }
+        shell.types().filter(type -> names.contains(type.name())).toList().forEach(shell::drop);
+        List<SourceSet> others = setsOf(replaced, set -> !added.replaces(set));
+        Entry entry = join(others, new Entry(List.of(added), outcome.classes()), replaced);
+        others.stream()
+                .filter(set -> entry.sets().contains(set) && set.differsFrom(added))
+                .forEach(set -> callbacks
+                        .notes()
+                        .accept(Texts.of(
+                                "{0} now uses the classes that came with {1}.",
+                                set.first().name(), first.name())));
+        replace(replaced, List.of(entry));
+        if (isInScript) {
+            // A script's imports also hold for the snippets after its classes.
+            first.imports().forEach(callbacks.evaluate());
+        }
+        boolean isNew = setsOf(replaced, added::replaces).isEmpty();
+        return Optional.of(new Result.Declared(
+                input, "class", String.join(", ", names), isNew ? "created" : "replaced", List.of()));
+    }
+
+    private static List<SourceSet> setsOf(List<Entry> entries, Predicate<SourceSet> wanted) {
+        return entries.stream()
+                .flatMap(entry -> entry.sets().stream())
+                .filter(wanted)
+                .toList();
+    }
+
+    /** Adds to the entry each earlier input that still compiles with it, and tells of the others. */
+    private Entry join(List<SourceSet> earlier, Entry latest, List<Entry> replaced) {
+        Entry joined = latest;
+        for (int index = earlier.size() - 1; index >= 0; index--) {
+            SourceSet set = earlier.get(index);
+            List<SourceSet> sets =
+                    Stream.concat(Stream.of(set), joined.sets().stream()).toList();
+            SourceCompiler.Outcome outcome = compile(sets, replaced);
+            if (outcome.errors().isEmpty()) {
+                joined = new Entry(sets, outcome.classes());
+            } else {
+                callbacks
+                        .notes()
+                        .accept(Texts.of(
+                                "{0} was removed, because it does not compile with the new classes ({1}). Open it again to use it.",
+                                set.first().name(), CompileProblem.inAClause(outcome.errors())));
+            }
+        }
+        return joined;
+    }
+
+    /** Such as a {@code zk} that the script has declared itself. javac would bind the name to ours. */
+    private boolean usesRedefinedName(String input) {
+        return Stream.concat(shell.variables(), shell.methods())
+                .filter(each ->
+                        !each.id().startsWith(Predefined.SNIPPET_ID_PREFIX) && Predefined.NAMES.contains(each.name()))
+                .anyMatch(each -> new JavaWords(input).contain(each.name()));
+    }
+
+    public Optional<SnippetLine> line(String className, int line) {
+        String type = className.substring(className.lastIndexOf('.') + 1).replaceFirst("\\$.*", "");
+        return declaring(List.of(type)).stream()
+                .flatMap(entry -> SourceSet.merged(entry.sets()).stream())
+                .filter(file -> line > 0 && file.typeNames().contains(type))
+                .findFirst()
+                .map(file -> new SnippetLine(file.text(), line - 1));
+    }
+
+    /** Removes the files that came with that type, and tells whether there were any. */
+    public boolean remove(String name) {
+        List<Entry> replaced = declaring(List.of(name));
+        if (replaced.isEmpty()) {
+            return false;
+        }
+        setsOf(
+                        replaced,
+                        set -> set.names().contains(name)
+                                && !set.first().typeNames().contains(name))
+                .forEach(set -> callbacks
+                        .notes()
+                        .accept(Texts.of(
+                                "{0} was removed with its class {1}. Open it again to use it.",
+                                set.first().name(), name)));
+        Entry rest =
+                join(setsOf(replaced, set -> !set.names().contains(name)), new Entry(List.of(), List.of()), replaced);
+        replace(replaced, rest.sets().isEmpty() ? List.of() : List.of(rest));
+        return true;
+    }
+
+    private List<Entry> declaring(List<String> names) {
+        return entries.stream()
+                .filter(each -> each.sets().stream().anyMatch(set -> !Collections.disjoint(set.names(), names)))
+                .toList();
+    }
+
+    private SourceCompiler.Outcome compile(List<SourceSet> sets, List<Entry> replaced) {
+        if (workbookClass.isEmpty()) {
+            workbookClass = compiler.compileWorkbookClass();
+        }
+        compiler.libraries().setLearnersClasses(classesWithout(replaced));
+        try {
+            return compiler.compile(SourceSet.merged(sets));
+        } finally {
+            compiler.libraries().setLearnersClasses(classesWithout(List.of()));
+        }
+    }
+
+    private List<ClassFile> classesWithout(List<Entry> excluded) {
+        return Stream.concat(
+                        workbookClass.stream(),
+                        entries.stream()
+                                .filter(each -> !excluded.contains(each))
+                                .flatMap(each -> each.classes().stream()))
+                .toList();
+    }
+
+    /** An import of a class that is gone would break every snippet. Importing again also recompiles the snippets that use it. */
+    private void replace(List<Entry> old, List<Entry> added) {
+        List<ImportSnippet> imports = shell.imports()
+                .filter(each -> old.stream().anyMatch(entry -> entry.isImportedBy(each)))
+                .toList();
+        imports.forEach(shell::drop);
+        entries.removeAll(old);
+        entries.addAll(added);
+        List<ClassFile> classes = classesWithout(List.of());
+        compiler.libraries().setLearnersClasses(classes);
+        // Nothing else makes JShell forget the classes that its compiler has read.
+        shell.addToClasspath("");
+        callbacks
+                .load()
+                .accept(classes.stream()
+                        .collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes, (ours, other) -> ours)));
+        Map<String, String> bySimpleName = new LinkedHashMap<>();
+        added.stream()
+                .flatMap(Entry::topLevel)
+                .forEach(type -> bySimpleName.put(
+                        type.binaryName().substring(type.packageName().length()), type.binaryName()));
+        bySimpleName.values().forEach(type -> callbacks.preload().accept("import " + type + ";"));
+        imports.stream()
+                .filter(each -> !each.id().startsWith(Predefined.SNIPPET_ID_PREFIX))
+                .forEach(each -> callbacks.evaluate().accept(each.source()));
+    }
+}

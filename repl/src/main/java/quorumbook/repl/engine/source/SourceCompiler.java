@@ -1,0 +1,144 @@
+package quorumbook.repl.engine.source;
+
+import java.io.File;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.advice.Advice;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.JavaFile;
+
+/** Compiles source files with javac, in memory. It runs no annotation processor, and reads only the libraries. */
+record SourceCompiler(LibraryFiles libraries, List<String> options) {
+    /** Files without a package are compiled into JShell's, since no snippet could name a class of the unnamed package. */
+    static final String SNIPPET_PACKAGE = "REPL";
+
+    /** @param mayNeedSnippets whether a name is missing or declared twice, which a script may put right before or after */
+    record Outcome(List<ClassFile> classes, List<CompileProblem> errors, boolean mayNeedSnippets) {}
+
+    /** The files get the predefined imports and names. */
+    Outcome compile(List<JavaFile> files) {
+        List<String> imports = new ArrayList<>(Predefined.allImports());
+        imports.add("import static " + JavaFile.WORKBOOK + ".*;");
+        List<Unit> units = files.stream().map(file -> new Unit(file, imports)).toList();
+        while (true) {
+            Outcome outcome = run(units);
+            boolean again = false;
+            for (Unit unit : units) {
+                again |= unit.resolveAmbiguities(outcome.errors());
+            }
+            if (!again) {
+                return outcome;
+            }
+        }
+    }
+
+    List<ClassFile> compileWorkbookClass() {
+        Outcome outcome = run(List.of(new Unit(Predefined.workbookClass(), List.of())));
+        if (!outcome.errors().isEmpty()) {
+            throw new IllegalStateException(CompileProblem.inAClause(outcome.errors()));
+        }
+        return outcome.classes();
+    }
+
+    private Outcome run(List<Unit> units) {
+        List<ClassFile> classes = new ArrayList<>();
+        JavaFileManager output = new ForwardingJavaFileManager<>(libraries) {
+            @Override
+            public JavaFileObject getJavaFileForOutput(
+                    Location location, String name, JavaFileObject.Kind kind, FileObject source) {
+                ClassFile file = new ClassFile(name);
+                classes.add(file);
+                return file;
+            }
+        };
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
+        List<String> all = new ArrayList<>(options);
+        all.addAll(List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "10"));
+        boolean compiled = ToolProvider.getSystemJavaCompiler()
+                .getTask(new StringWriter(), output, diagnostics, all, null, units)
+                .call();
+        List<Diagnostic<? extends JavaFileObject>> errors = diagnostics.getDiagnostics().stream()
+                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
+                .toList();
+        if (!compiled && errors.isEmpty()) {
+            throw new IllegalStateException("javac failed without an error message.");
+        }
+        return new Outcome(
+                classes,
+                errors.stream()
+                        .map(each -> (each.getSource() instanceof Unit unit ? unit : units.get(0)).problem(each))
+                        .toList(),
+                errors.stream()
+                        .anyMatch(each -> each.getCode()
+                                .matches("compiler\\.err\\.(?:cant\\.resolve.*|doesnt\\.exist|duplicate\\.class)")));
+    }
+
+    /** A file with our imports on the line of its package declaration, so that line numbers stay. */
+    private static final class Unit extends SimpleJavaFileObject {
+        private final JavaFile file;
+        private final int packageEnd;
+        private final Set<String> imports;
+
+        Unit(JavaFile file, List<String> imports) {
+            super(new File("/" + file.name()).toURI(), Kind.SOURCE);
+            this.file = file;
+            this.packageEnd = file.packageEnd();
+            this.imports = new LinkedHashSet<>(imports);
+        }
+
+        /** Returns whether it added an import. */
+        boolean resolveAmbiguities(List<CompileProblem> errors) {
+            return imports.addAll(errors.stream()
+                    .filter(error -> error.file().equals(file.name()))
+                    .flatMap(error -> Advice.importFor(error, file.imports()).stream())
+                    .toList());
+        }
+
+        private String inserted() {
+            return (packageEnd == 0 ? "package " + SNIPPET_PACKAGE + ";" : "") + String.join("", imports);
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return new StringBuilder(file.text()).insert(packageEnd, inserted());
+        }
+
+        /** Course sites rename files, so a public class may be in a file of any name. */
+        @Override
+        public boolean isNameCompatible(String name, Kind wanted) {
+            return wanted == Kind.SOURCE && !name.endsWith("-info");
+        }
+
+        CompileProblem problem(Diagnostic<?> error) {
+            String message = error.getMessage(Locale.ROOT)
+                    .lines()
+                    .filter(line -> !line.strip().startsWith("location:"))
+                    .collect(Collectors.joining("\n"))
+                    .replace(SNIPPET_PACKAGE + ".", "");
+            return CompileProblem.at(
+                            file.text(), offset(error.getPosition()), offset(error.getEndPosition()), message, true)
+                    .in(file.name());
+        }
+
+        private int offset(long position) {
+            return (int)
+                    (position <= packageEnd
+                            ? position
+                            : Math.max(packageEnd, position - inserted().length()));
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package quorumbook.repl.engine.source;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import quorumbook.repl.input.JavaFile;
+import quorumbook.repl.input.JavaSources;
+
+/** The source files of one input: a file that the learner opened, and those of the classes that it uses. */
+record SourceSet(String input, JavaSources sources) {
+
+    /** The simple names of its top-level types. */
+    List<String> names() {
+        return sources.typeNames();
+    }
+
+    JavaFile first() {
+        return sources.files().get(0);
+    }
+
+    /** Whether this is another version of the same program, and not a program that has a helper in common with it. */
+    boolean replaces(SourceSet earlier) {
+        List<String> own = first().typeNames();
+        List<String> others = earlier.first().typeNames();
+        boolean isSameFile =
+                sources.isMarked() && first().name().equals(earlier.first().name());
+        return own.containsAll(others) || (isSameFile && !Collections.disjoint(own, others));
+    }
+
+    /** Whether both declare a type of one name, with different code. */
+    boolean differsFrom(SourceSet other) {
+        return !Collections.disjoint(qualifiedNames(), other.qualifiedNames())
+                && !code(other.qualifiedNames()).equals(other.code(qualifiedNames()));
+    }
+
+    private List<String> qualifiedNames() {
+        return sources.files().stream()
+                .flatMap(file -> file.qualifiedTypeNames().stream())
+                .toList();
+    }
+
+    private Set<String> code(List<String> qualifiedNames) {
+        Set<String> code = new HashSet<>();
+        for (JavaFile file : sources.files()) {
+            for (int index = 0; index < file.types().size(); index++) {
+                if (qualifiedNames.contains(file.qualifiedTypeNames().get(index))) {
+                    code.add(file.types().get(index).toString());
+                }
+            }
+        }
+        return code;
+    }
+
+    /** The files of all sets, with only the latest declaration of each type. */
+    static List<JavaFile> merged(List<SourceSet> oldestFirst) {
+        List<JavaFile> files = new ArrayList<>();
+        Set<String> declared = new HashSet<>();
+        for (int index = oldestFirst.size() - 1; index >= 0; index--) {
+            SourceSet set = oldestFirst.get(index);
+            for (JavaFile file : set.sources().files()) {
+                if (declared.isEmpty() || !declared.containsAll(file.qualifiedTypeNames())) {
+                    files.add(file.without(declared));
+                }
+            }
+            declared.addAll(set.qualifiedNames());
+        }
+        return files;
+    }
+}

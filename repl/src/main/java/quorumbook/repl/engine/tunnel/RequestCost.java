@@ -1,0 +1,31 @@
+package quorumbook.repl.engine.tunnel;
+
+import quorumbook.labs.io.FrameScanner;
+
+/**
+ * Weighs the requests of one connection to ZooKeeper. The server keeps the last 500 in memory whatever their size, and
+ * has no setting for that. A few dozen large ones fill the small heap of our servers.
+ */
+final class RequestCost {
+    /** In bytes. The heap has room for 500 of this size. */
+    private static final int SMALL = 32 * 1024;
+    /** The usual {@code jute.maxbuffer}: what is longer is refused before it is read. */
+    private static final int MAX_BUFFER = 0xfffff;
+    /** The cost of each byte of a large request. */
+    private static final int LARGE_WEIGHT = 16;
+
+    private final FrameScanner requests = new FrameScanner();
+
+    /** The cost of the next bytes of the stream, which may be split anywhere. */
+    long cost(byte[] bytes) {
+        long cost = bytes.length;
+        int at = 0;
+        while (at < bytes.length) {
+            boolean isLarge = requests.isInPayload() && requests.length() > SMALL && requests.length() <= MAX_BUFFER;
+            int piece = requests.take(bytes, at, bytes.length);
+            cost += isLarge ? (LARGE_WEIGHT - 1L) * piece : 0;
+            at += piece;
+        }
+        return cost;
+    }
+}

@@ -1,0 +1,60 @@
+package quorumbook.repl.engine.tunnel;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.io.FrameScanner;
+
+/**
+ * Delays a client's request to ZooKeeper while too many earlier ones are unanswered. The server accepts any number, and
+ * keeps all unread responses in its small heap.
+ */
+final class RequestThrottle extends FilterOutputStream {
+    /** Enough to keep a server busy, and few enough if each response has a megabyte. */
+    static final int MAX_IN_FLIGHT = 32;
+
+    /** The request is then sent anyway, so that a paused server does not silence its clients. */
+    private static final long MAX_DELAY_MILLIS = 1_000;
+
+    private final FrameScanner requests = new FrameScanner();
+    private final Semaphore free = new Semaphore(MAX_IN_FLIGHT);
+
+    RequestThrottle(OutputStream server) {
+        super(server);
+    }
+
+    /** Frees one slot. A watch notification also frees one, which does no harm. */
+    void onResponse() {
+        if (free.availablePermits() < MAX_IN_FLIGHT) {
+            free.release();
+        }
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        int end = from + length;
+        int written = from;
+        int at = from;
+        while (at < end) {
+            if (requests.isAtBoundary() && !free.tryAcquire()) {
+                out.write(bytes, written, at - written);
+                written = at;
+                await();
+            }
+            at += requests.take(bytes, at, end);
+        }
+        out.write(bytes, written, end - written);
+    }
+
+    private void await() throws IOException {
+        try {
+            boolean unused = free.tryAcquire(MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while a server has to answer");
+        }
+    }
+}

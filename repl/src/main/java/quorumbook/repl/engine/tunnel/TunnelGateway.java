@@ -1,0 +1,125 @@
+package quorumbook.repl.engine.tunnel;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
+import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.FrameOutput;
+import quorumbook.agent.tunnel.TunnelPacket;
+import quorumbook.agent.tunnel.TunnelPacket.Kind;
+import quorumbook.agent.tunnel.TunnelStream;
+import quorumbook.labs.io.DaemonThreads;
+
+/** Opens the connections of a JVM that has no network, to the allowed addresses only. */
+public final class TunnelGateway {
+    private static final int CONNECT_MILLIS = 5_000;
+    /** In bytes. Every packet costs work, however short it is. */
+    private static final int PACKET_COST = 16;
+    /** In bytes. The traffic limit still allows thousands of connections. */
+    private static final int CONNECTION_COST = 8 * 1024;
+
+    private final FrameOutput frames;
+    private final int maxTunnels;
+    private final IntConsumer largeResponses;
+    private final Map<Integer, TunnelStream> tunnels = new ConcurrentHashMap<>();
+    private final Map<Integer, RequestCost> costs = new ConcurrentHashMap<>();
+    private volatile Set<String> allowed = Set.of();
+    private volatile Set<String> ensemble = Set.of();
+    private volatile boolean closed;
+
+    /** @param largeResponses is told the bytes of the servers' large responses */
+    public TunnelGateway(FrameOutput frames, int maxTunnels, IntConsumer largeResponses) {
+        this.frames = frames;
+        this.maxTunnels = maxTunnels;
+        this.largeResponses = largeResponses;
+    }
+
+    /** Replaces the allowed addresses, {@code host:port} each, of which some are ZooKeeper's. */
+    public void open(Set<String> addresses, Set<String> zooKeepers) throws IOException {
+        ensemble = Set.copyOf(zooKeepers);
+        if (!addresses.equals(allowed)) {
+            allowed = Set.copyOf(addresses);
+            byte[] written = String.join(",", addresses).getBytes(StandardCharsets.UTF_8);
+            frames.write(Channel.TUNNEL, new TunnelPacket(Kind.LISTEN, 0, written).bytes());
+        }
+    }
+
+    /** Handles a packet from the agent, and returns its cost against the traffic limit, in bytes. */
+    public long receive(byte[] payload) throws IOException {
+        TunnelPacket packet = TunnelPacket.read(payload);
+        if (packet.kind() == Kind.CONNECT) {
+            accept(packet.tunnel(), new String(packet.content(), StandardCharsets.UTF_8));
+            return CONNECTION_COST;
+        }
+        return PACKET_COST + forward(packet);
+    }
+
+    private long forward(TunnelPacket packet) throws IOException {
+        TunnelStream tunnel = tunnels.get(packet.tunnel());
+        if (tunnel != null) {
+            tunnel.receive(packet);
+        }
+        if (packet.kind() != Kind.DATA) {
+            return 0;
+        }
+        RequestCost requests = costs.get(packet.tunnel());
+        return requests == null ? packet.content().length : requests.cost(packet.content());
+    }
+
+    /** A connection beyond the limit is reset, as a full server would do. */
+    private void accept(int number, String address) {
+        if (!allowed.contains(address) || closed || tunnels.size() >= maxTunnels) {
+            // If the JVM does not read this reset, the write blocks, and so no more of its frames are read.
+            new TunnelStream(number, frames, () -> {}).reset();
+            return;
+        }
+        TunnelStream tunnel = new TunnelStream(number, frames, () -> tunnels.remove(number));
+        if (tunnels.putIfAbsent(number, tunnel) == null) {
+
+            costs.remove(number);
+            if (ensemble.contains(address)) {
+                costs.put(number, new RequestCost());
+            }
+            DaemonThreads.start("child-jvm-connect", () -> connect(tunnel, address));
+        }
+    }
+
+    private void connect(TunnelStream tunnel, String address) {
+        int colon = address.lastIndexOf(':');
+        Socket socket = new Socket();
+        try {
+            socket.setTcpNoDelay(true);
+            socket.connect(
+                    new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
+                    CONNECT_MILLIS);
+            begin(tunnel, socket, ensemble.contains(address));
+        } catch (IOException e) {
+            tunnel.reset();
+        }
+    }
+
+    private void begin(TunnelStream tunnel, Socket socket, boolean toZooKeeper) throws IOException {
+        if (toZooKeeper) {
+            RequestThrottle throttle = new RequestThrottle(new ReconfigFilter(socket.getOutputStream()));
+            ResponseMeter meter = new ResponseMeter(socket.getInputStream(), throttle::onResponse, largeResponses);
+            tunnel.begin(socket, meter, throttle);
+        } else {
+            // A broker takes one request at a time.
+            tunnel.begin(
+                    socket,
+                    new ResponseMeter(socket.getInputStream(), () -> {}, largeResponses),
+                    socket.getOutputStream());
+        }
+    }
+
+    /** Ends every connection, as a kernel does for a process that is gone. */
+    public void close() {
+        closed = true;
+        tunnels.values().forEach(TunnelStream::drop);
+    }
+}

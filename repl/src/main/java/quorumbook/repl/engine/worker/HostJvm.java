@@ -1,0 +1,139 @@
+package quorumbook.repl.engine.worker;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.InstanceCall;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.instrument.Instrumenter;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.JvmExit;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.launch.KillReason;
+
+/** A JVM that several workers share. It starts and stops them, and routes their reports and results. */
+final class HostJvm {
+    /** Idle threads of stopped instances stay, such as an executor's, and the sandbox allows 200. */
+    private static final int MAX_THREADS = 110;
+
+    /** The sandbox's output limit is for a whole JVM, and allows about 8,000 messages. */
+    private static final int MAX_MESSAGES = 2_000;
+
+    private final WorkerJvm warm;
+    private final Map<Integer, HostedWorker> workers = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, byte[]> instrumented = new ConcurrentHashMap<>();
+    private final AtomicInteger messages = new AtomicInteger();
+    private volatile int threads;
+    private volatile boolean retired;
+
+    private HostJvm(WorkerJvm warm) {
+        this.warm = warm;
+    }
+
+    static HostJvm in(WorkerJvm warm) {
+        HostJvm host = new HostJvm(warm);
+        warm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.reported(report)));
+        warm.sendResultsTo(result -> host.route(result.instance(), worker -> worker.ended(result.reply())));
+        DaemonThreads.start("quorumbook-host-exit", () -> host.exited(warm.jvm().ending()));
+        return host;
+    }
+
+    private void route(int instance, Consumer<HostedWorker> delivery) {
+        messages.incrementAndGet();
+        Optional.ofNullable(workers.get(instance)).ifPresent(delivery);
+    }
+
+    private void exited(JvmExit ending) {
+        workers.values().forEach(worker -> worker.exited(ending));
+    }
+
+    ChildJvm jvm() {
+        return warm.jvm();
+    }
+
+    ReceivedLog openLog(int id, WorkerContext context) {
+        return warm.openLog(id, context);
+    }
+
+    boolean hasRoom() {
+        return jvm().isAlive() && threads < MAX_THREADS && messages.get() < MAX_MESSAGES;
+    }
+
+    byte[] instrumented(byte[] definition) {
+        return instrumented.computeIfAbsent(ByteBuffer.wrap(definition), key -> Instrumenter.forWorkers(definition));
+    }
+
+    /** Waits until the JVM has started. */
+    synchronized void open(int id, HostedWorker worker) {
+        workers.put(id, worker);
+        send(Payload.of(CommandType.OPEN_INSTANCE, out -> {
+                    out.writeInt(id);
+                    worker.connections().environment().write(out);
+                }))
+                .ifPresent(reply -> threads = threadCount(reply));
+    }
+
+    private static int threadCount(byte[] reply) {
+        try (DataInputStream in = Payload.open(reply)) {
+            return ReplyType.read(in) == ReplyType.VALUE ? Integer.parseInt(Wire.readText(in)) : MAX_THREADS;
+        } catch (IOException | NumberFormatException e) {
+            return MAX_THREADS;
+        }
+    }
+
+    synchronized void call(InstanceCall call) {
+        send(call.command())
+                .filter(reply -> reply.length == 0 || reply[0] != ReplyType.DONE.ordinal())
+                .ifPresent(reply -> route(call.instance(), worker -> worker.ended(reply)));
+    }
+
+    synchronized void stop(int id) {
+        if (workers.remove(id) != null) {
+            send(Payload.of(CommandType.STOP_INSTANCE, out -> out.writeInt(id)));
+            killIfUnused();
+        }
+    }
+
+    /** The JVM ends with its last instance. */
+    synchronized void retire() {
+        retired = true;
+        killIfUnused();
+    }
+
+    private void killIfUnused() {
+        if (retired && workers.isEmpty()) {
+            jvm().kill(KillReason.WORKER_ENDED);
+        }
+    }
+
+    /** Empty if the JVM has ended, which also ends the calls of all its workers. */
+    private Optional<byte[]> send(byte[] command) {
+        messages.incrementAndGet();
+        try {
+            jvm().allowAddresses(addresses(Connections::addresses), addresses(Connections::ensemble));
+            return Optional.of(jvm().commandWithTimeout(command));
+        } catch (JvmExitedException e) {
+            exited(e.ending());
+            return Optional.empty();
+        }
+    }
+
+    private Set<String> addresses(Function<Connections, Set<String>> kind) {
+        return workers.values().stream()
+                .flatMap(worker -> kind.apply(worker.connections()).stream())
+                .collect(Collectors.toSet());
+    }
+}

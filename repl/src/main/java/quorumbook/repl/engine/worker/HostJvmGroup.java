@@ -1,0 +1,103 @@
+package quorumbook.repl.engine.worker;
+
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.program.Program;
+import quorumbook.labs.program.Programs;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.launch.KillReason;
+
+/** Starts the workers of a fault search in one {@link HostJvm}, and replaces that when it is full or has exited. */
+final class HostJvmGroup implements SharedJvm {
+    private final WorkerJvmPool pool;
+    private final WorkerContext context;
+    private final Function<Reach, Connections> connections;
+
+    private final Consumer<HostJvmGroup> onClose;
+    private final Deque<HostJvm> hosts = new ConcurrentLinkedDeque<>();
+    private volatile boolean closed;
+    // Guarded by this.
+    private int lastId;
+
+    HostJvmGroup(
+            WorkerJvmPool pool,
+            WorkerContext context,
+            Function<Reach, Connections> connections,
+            Consumer<HostJvmGroup> onClose) {
+        this.pool = pool;
+        this.context = context;
+        this.connections = connections;
+
+        this.onClose = onClose;
+    }
+
+    @Override
+    public Program start(String client, Reach reach, String java, Consumer<Report> sink) throws NotRunnableException {
+        return pinned().start(client, reach, java, sink);
+    }
+
+    @Override
+    public Pinned pinned() {
+        return new Pinned();
+    }
+
+    /** Chooses the JVM once. */
+    final class Pinned implements Programs {
+        // Guarded by HostJvmGroup.this.
+        private @Nullable HostJvm host;
+
+        @Override
+        public Program start(String client, Reach reach, String java, Consumer<Report> sink)
+                throws NotRunnableException {
+            ParameterizedCall call = ParameterizedCall.compile(java, context);
+            HostedWorker worker = open(client, reach, sink);
+            worker.begin(call);
+            return worker;
+        }
+
+        private HostedWorker open(String client, Reach reach, Consumer<Report> sink) {
+            synchronized (HostJvmGroup.this) {
+                HostJvm chosen = host == null ? hostWithRoom() : host;
+                host = chosen;
+                HostedWorker worker =
+                        new HostedWorker(chosen, ++lastId, client, connections.apply(reach), context, sink);
+                chosen.open(lastId, worker);
+                return worker;
+            }
+        }
+    }
+
+    private synchronized HostJvm hostWithRoom() {
+        if (!closed && (hosts.isEmpty() || !hosts.getLast().hasRoom())) {
+            hosts.forEach(HostJvm::retire);
+            hosts.add(HostJvm.in(pool.take()));
+        }
+        // close() takes no lock, so it may have missed the JVM that was just added.
+        if (closed) {
+            close();
+            throw new ClusterException("The check was stopped.");
+        }
+        return hosts.getLast();
+    }
+
+    @Override
+    public Duration cpu() {
+        return hosts.stream().map(host -> host.jvm().cpu()).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        hosts.forEach(host -> host.jvm().kill(KillReason.WORKER_ENDED));
+        onClose.accept(this);
+    }
+}

@@ -1,0 +1,151 @@
+package quorumbook.repl.engine.worker;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.program.Program;
+import quorumbook.labs.program.Programs;
+import quorumbook.labs.program.Reach;
+import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.snippet.CompiledCall;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.OpenedFiles;
+
+/** Starts the workers of trials, in JVMs from the pool. Closing it ends all that still run. */
+public final class LearnerPrograms implements AutoCloseable {
+    private final WorkerJvmPool pool;
+    private final Supplier<LearnerJava> java;
+    private final OpenedFiles files = new OpenedFiles();
+
+    private final List<HostJvmGroup> shared = new CopyOnWriteArrayList<>();
+    // Guarded by this.
+    private final List<DedicatedWorker> running = new ArrayList<>();
+    private boolean closed;
+
+    /** @param java is asked when a program is started */
+    public LearnerPrograms(WorkerJvmPool pool, Supplier<LearnerJava> java) {
+        this.pool = pool;
+        this.java = java;
+    }
+
+    /** The files whose lines the programs' stack frames refer to. */
+    public OpenedFiles files() {
+        return files;
+    }
+
+    /** The workers of one attempt, which get its values. Its clock stamps their reports. */
+    public Programs of(Map<String, String> given, Clock clock) {
+        return of(given, Set.of(), clock);
+    }
+
+    /**
+     * As above. A sandboxed worker reaches only the servers that it is given.
+     *
+     * @param others further addresses that the servers advertise, {@code host:port} each
+     */
+    public Programs of(Map<String, String> given, Set<String> others, Clock clock) {
+        Function<Reach, Connections> connections =
+                reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
+        WorkerContext context = new WorkerContext(java, files, clock);
+        return new Programs() {
+            @Override
+            public Program start(String client, Reach reach, String call, Consumer<Report> sink)
+                    throws NotRunnableException {
+                return LearnerPrograms.this.start(
+                        client, connections.apply(reach), context.compile(call), context, sink);
+            }
+
+            @Override
+            public SharedJvm share() {
+                HostJvmGroup hosts = new HostJvmGroup(pool, context, connections, LearnerPrograms.this::closed);
+                shared.add(hosts);
+                return hosts;
+            }
+
+            @Override
+            public Duration cpu() {
+                return cpuOfCopies().plus(java.get().cpu());
+            }
+
+            @Override
+            public void expect(int copies) {
+                pool.expect(copies);
+            }
+        };
+    }
+
+    private synchronized DedicatedWorker start(
+            String client, Connections connections, CompiledCall call, WorkerContext context, Consumer<Report> sink) {
+        if (closed) {
+            throw new ClusterException("The workbook is closing.");
+        }
+        DedicatedWorker worker = new DedicatedWorker(client, pool.take(), context, sink, this::closed);
+        worker.start(connections, call);
+        running.add(worker);
+        return worker;
+    }
+
+    private synchronized void closed(DedicatedWorker worker) {
+        if (running.remove(worker)) {
+            refillIfIdle();
+        }
+    }
+
+    private synchronized void closed(HostJvmGroup hosts) {
+        if (shared.remove(hosts)) {
+            refillIfIdle();
+        }
+    }
+
+    private void refillIfIdle() {
+        if (running.isEmpty() && shared.isEmpty()) {
+            pool.refillSoon();
+        }
+    }
+
+    /** The processor time that the running workers have used, as far as this machine can tell. */
+    public Duration cpuOfCopies() {
+        return Stream.concat(
+                        workers().stream().map(DedicatedWorker::cpu),
+                        shared.stream().map(HostJvmGroup::cpu))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Kills every worker that still runs. */
+    public void endAll() {
+        shared.forEach(HostJvmGroup::close);
+        workers().forEach(worker -> {
+            try {
+                worker.kill();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            worker.close();
+        });
+    }
+
+    private synchronized List<DedicatedWorker> workers() {
+        return List.copyOf(running);
+    }
+
+    /** Ends the workers, and leaves the pool open. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        endAll();
+    }
+}

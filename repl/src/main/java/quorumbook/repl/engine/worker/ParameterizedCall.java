@@ -1,0 +1,29 @@
+package quorumbook.repl.engine.worker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.snippet.CompiledCall;
+
+/** A call whose string literals are passed at run time. The cases of a search differ only in those, so it is compiled once. */
+record ParameterizedCall(CompiledCall compiled, List<String> arguments) {
+    private static final Pattern LITERAL = Pattern.compile("'(?:[^'\\\\]|\\\\.)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+
+    static ParameterizedCall compile(String java, WorkerContext context) throws NotRunnableException {
+        List<String> arguments = new ArrayList<>();
+        try {
+            String template = LITERAL.matcher(java).replaceAll(literal -> {
+                if (literal.group(1) == null) {
+                    return "$0";
+                }
+                arguments.add(literal.group(1).translateEscapes());
+                return "quorumbook.agent.Given.argument(" + (arguments.size() - 1) + ")";
+            });
+            return new ParameterizedCall(context.compile(template), arguments);
+        } catch (NotRunnableException | IllegalArgumentException e) {
+            // The call may need a constant or a Unicode escape, and an error must be about the call as it was written.
+            return new ParameterizedCall(context.compile(java), List.of());
+        }
+    }
+}

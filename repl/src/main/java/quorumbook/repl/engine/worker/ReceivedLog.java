@@ -1,0 +1,137 @@
+package quorumbook.repl.engine.worker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import quorumbook.agent.protocol.LogBatch;
+import quorumbook.agent.protocol.LogEntry;
+import quorumbook.agent.protocol.LogTail;
+import quorumbook.agent.protocol.SentRequest;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.output.ClientSettings;
+import quorumbook.labs.output.OutputEntry;
+import quorumbook.labs.output.ProgramLog;
+import quorumbook.repl.engine.jvm.ChildJvm;
+
+/** The workbook's copy of one worker's log. */
+final class ReceivedLog {
+    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A verdict depends on these, so they are worth a longer wait. */
+    private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(20);
+
+    /** If batches seem to take longer, their JVM has another clock: that of Docker's virtual machine. */
+    private static final Duration MAX_LATENCY = Duration.ofSeconds(2);
+
+    private final ChildJvm jvm;
+    private final int instance;
+    private final WorkerContext context;
+    private final Semaphore answers = new Semaphore(0);
+    private volatile boolean wanted;
+    // Guarded by this.
+    private final LogTail tail = new LogTail();
+    private final ReceivedActivity activity = new ReceivedActivity();
+    private List<SentRequest> requests = List.of();
+    private long leastDelay = Long.MAX_VALUE;
+
+    ReceivedLog(ChildJvm jvm, int instance, WorkerContext context) {
+        this.jvm = jvm;
+        this.instance = instance;
+        this.context = context;
+    }
+
+    synchronized void add(LogBatch batch) {
+        leastDelay = Math.min(leastDelay, System.nanoTime() - batch.nanos());
+        tail.add(batch);
+        activity.add(batch.activity());
+        if (batch.fetched() && wanted) {
+            requests = batch.requests();
+            answers.release();
+        }
+    }
+
+    String printed() {
+        return fetch().output().stream()
+                .map(ProgramLog.Timed::entry)
+                .filter(entry -> entry.kind() == OutputEntry.Kind.LINE)
+                .map(entry -> entry.text() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    ProgramLog fetch() {
+        try {
+            boolean unused = update(FETCH_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ProgramLog.EMPTY;
+        }
+        return located(context.newSourceMap());
+    }
+
+    /** Without source lines, which the compiler would have to look up for every case of a search. */
+    List<ClientSettings> kafkaClients() throws InterruptedException {
+        if (!update(SETTINGS_TIMEOUT)) {
+            throw new ClusterException("The lab could not read the settings of your clients. Is the machine busy?");
+        }
+        synchronized (this) {
+            return activity.settings();
+        }
+    }
+
+    /** Returns false if a JVM that runs has not answered in time. */
+    private boolean update(Duration timeout) throws InterruptedException {
+        synchronized (this) {
+            activity.forgetThreads();
+        }
+        if (!jvm.isUp() || jvm.isPaused()) {
+            return true;
+        }
+        wanted = true;
+        answers.drainPermits();
+        jvm.requestLog(instance);
+        return answers.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized ProgramLog located(SourceMap map) {
+        long offset = leastDelay >= 0 && leastDelay < MAX_LATENCY.toNanos() ? 0 : leastDelay;
+        Instant origin = originOfNanoTime().plusNanos(offset);
+        List<ProgramLog.Timed> output = new ArrayList<>();
+        for (LogEntry entry : tail.entries()) {
+            Instant at = origin.plusNanos(entry.nanos());
+            if (output.isEmpty() && tail.omitted() > 0) {
+                output.add(new ProgramLog.Timed(
+                        at, new OutputEntry(OutputEntry.Kind.OMITTED, Long.toString(tail.omitted()), List.of())));
+            }
+            output.add(new ProgramLog.Timed(
+                    at,
+                    new OutputEntry(
+                            OutputEntry.Kind.valueOf(entry.kind().name()),
+                            entry.text(),
+                            entry.thrown().map(map::traces).orElse(List.of()))));
+        }
+        return new ProgramLog(
+                output,
+                requests.stream()
+                        .map(sent -> new ProgramLog.Request(
+                                sent.type(),
+                                sent.path(),
+                                sent.overlaps(),
+                                sent.caller().flatMap(map::locate)))
+                        .toList(),
+                activity.located(origin, map));
+    }
+
+    /** The moment at which our {@code nanoTime} was 0. The best of some readings, since the thread may be suspended in one. */
+    private Instant originOfNanoTime() {
+        Instant latest = Instant.MIN;
+        for (int reading = 0; reading < 3; reading++) {
+            Instant origin = context.clock().instant().minusNanos(System.nanoTime());
+            latest = origin.isAfter(latest) ? origin : latest;
+        }
+        return latest;
+    }
+}

@@ -1,0 +1,80 @@
+package quorumbook.repl.engine.worker;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.agent.protocol.RemoteThrowable;
+import quorumbook.labs.output.ExceptionTrace;
+import quorumbook.labs.output.SourceLine;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.OpenedFiles;
+import quorumbook.repl.engine.source.SnippetLine;
+
+/** Translates the stack frames of one log to the lines that the learner wrote. */
+final class SourceMap {
+    /** The frames may come from untrusted code, and each new one is a request to the compiler. */
+    private static final int MAX_FRAMES = 200;
+
+    private static final int MAX_TEXT = 160;
+    private static final String WRAPPER = "REPL.$JShell$";
+    private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.*)\\$\\d+$");
+
+    private final LearnerJava java;
+    private final OpenedFiles files;
+    private final Map<StackTraceElement, Optional<SourceLine>> known = new HashMap<>();
+
+    SourceMap(LearnerJava java, OpenedFiles files) {
+        this.java = java;
+        this.files = files;
+    }
+
+    /** The exception, followed by its causes. */
+    List<ExceptionTrace> traces(RemoteThrowable thrown) {
+        List<ExceptionTrace> traces = new ArrayList<>();
+        traces.add(new ExceptionTrace(
+                thrown.summary(),
+                Stream.of(thrown.stack())
+                        .flatMap(frame -> locate(frame).stream())
+                        .distinct()
+                        .toList()));
+        thrown.cause().ifPresent(cause -> traces.addAll(traces(cause)));
+        return traces;
+    }
+
+    /** Empty for the snippets that Quorumbook has added, such as the lab's call. */
+    Optional<SourceLine> locate(StackTraceElement frame) {
+        return known.size() < MAX_FRAMES
+                ? known.computeIfAbsent(frame, this::lookUp)
+                : known.getOrDefault(frame, Optional.empty());
+    }
+
+    private Optional<SourceLine> lookUp(StackTraceElement frame) {
+        String method =
+                LAMBDA.matcher(cut(frame.getMethodName())).replaceFirst("$1").replace("do_it$", "");
+        if (!frame.getClassName().startsWith(WRAPPER)) {
+            return Optional.ofNullable(frame.getFileName()).map(file -> {
+                Optional<SnippetLine> line = java.snippetLine(frame.getClassName(), frame.getLineNumber());
+                // Classes that are part of a script have no file of their own.
+                OpenedFiles.Position position = line.flatMap(files::find)
+                        .orElse(new OpenedFiles.Position(cut(file), Math.max(0, frame.getLineNumber())));
+                return new SourceLine(
+                        method,
+                        position.file(),
+                        position.line(),
+                        cut(line.map(SnippetLine::text).orElse("")));
+            });
+        }
+        return java.snippetLine(frame.getClassName(), frame.getLineNumber()).map(line -> {
+            OpenedFiles.Position position = files.find(line).orElse(new OpenedFiles.Position("", 0));
+            return new SourceLine(method, position.file(), position.line(), cut(line.text()));
+        });
+    }
+
+    private static String cut(String text) {
+        return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
+    }
+}

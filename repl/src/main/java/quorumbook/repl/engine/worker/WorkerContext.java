@@ -1,0 +1,24 @@
+package quorumbook.repl.engine.worker;
+
+import java.time.Clock;
+import java.util.function.Supplier;
+import quorumbook.labs.program.NotRunnableException;
+import quorumbook.repl.engine.snippet.CompiledCall;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.OpenedFiles;
+
+/**
+ * What the workers of one attempt share.
+ *
+ * @param clock stamps their reports and logs
+ */
+record WorkerContext(Supplier<LearnerJava> java, OpenedFiles files, Clock clock) {
+    /** Compiles a call against the learner's current definitions. */
+    CompiledCall compile(String call) throws NotRunnableException {
+        return java.get().compile(call, files);
+    }
+
+    SourceMap newSourceMap() {
+        return new SourceMap(java.get(), files);
+    }
+}

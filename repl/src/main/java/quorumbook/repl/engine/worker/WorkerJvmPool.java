@@ -1,0 +1,86 @@
+package quorumbook.repl.engine.worker;
+
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.snippet.LearnerSettings;
+
+/** Starts the JVMs of workers ahead of time, so that a trial does not wait for them. Each JVM is used once. */
+public final class WorkerJvmPool implements AutoCloseable {
+    private static final int HEAP_MEGABYTES = 128;
+
+    /** The refill is delayed, because the workbook may exit right after a trial. */
+    private static final Executor REFILL_DELAY = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
+    private final JvmSpec spec;
+    // Guarded by this.
+    private final Deque<WorkerJvm> warm = new ArrayDeque<>();
+    private int expected;
+    private boolean closed;
+
+    private WorkerJvmPool(JvmSpec spec) {
+        this.spec = spec;
+    }
+
+    /** Starts nothing yet. */
+    public static WorkerJvmPool of(LearnerSettings settings) {
+        return new WorkerJvmPool(settings.withHeap(HEAP_MEGABYTES).spec());
+    }
+
+    /** Keeps that many JVMs ready from now on. It does not wait for them to start. */
+    public synchronized void expect(int count) {
+        expected = count;
+        while (warm.size() > count) {
+            warm.removeLast().jvm().kill(KillReason.SURPLUS);
+        }
+        refill();
+    }
+
+    /** Whether at least that many have started. */
+    public synchronized boolean has(int count) {
+        return warm.stream().filter(each -> each.jvm().isUp()).count() >= count;
+    }
+
+    private synchronized void refill() {
+        while (!closed && warm.size() < expected) {
+            warm.add(WorkerJvm.start(spec));
+        }
+    }
+
+    /** Call it when no worker runs, because starting JVMs would take the processor from workers. */
+    void refillSoon() {
+        REFILL_DELAY.execute(this::refill);
+    }
+
+    /** A JVM that was started earlier, or else a new one. */
+    synchronized WorkerJvm take() {
+        if (closed) {
+            throw new ClusterException("The workbook is closing.");
+        }
+        while (!warm.isEmpty()) {
+            WorkerJvm first = warm.removeFirst();
+            if (first.jvm().isAlive()) {
+                return first;
+            }
+        }
+        try {
+            return WorkerJvm.start(spec);
+        } catch (UncheckedIOException e) {
+            throw new ClusterException(Texts.of("{0} Free some memory, then try again.", e.getMessage()), e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        warm.forEach(each -> each.jvm().kill(KillReason.CLOSED));
+        warm.clear();
+    }
+}

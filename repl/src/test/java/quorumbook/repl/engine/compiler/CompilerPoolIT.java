@@ -1,0 +1,163 @@
+package quorumbook.repl.engine.compiler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.sandbox.SandboxedJvm;
+import quorumbook.repl.engine.Heard;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.JvmLimits;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.ProcessJvm;
+import quorumbook.repl.engine.launch.ProcessLauncher;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.LearnerSettings;
+
+/** What a stranger wrote is compiled in another JVM: as here when it is harmless, and without harm when it is not. */
+@Timeout(value = 120, unit = TimeUnit.SECONDS)
+final class CompilerPoolIT {
+    private static final Heard HEARD = new Heard();
+    private static final List<ResourceLimit> NOTED = new ArrayList<>();
+    private static CompilerPool compilers;
+
+    @BeforeAll
+    static void open() {
+        compilers = new CompilerPool();
+    }
+
+    @AfterAll
+    static void close() {
+        compilers.close();
+    }
+
+    private static LearnerJava java() {
+        LearnerSettings settings = LearnerSettings.of(List.of())
+                .on(new Watched(), Runtime.version().feature());
+        return LearnerJava.open(settings, HEARD, compilers);
+    }
+
+    /** Processes, and what they are noted for. */
+    private static final class Watched extends JvmLauncher {
+        @Override
+        public SandboxedJvm start(JvmSpec spec) throws IOException {
+            return ProcessJvm.start(spec.command());
+        }
+
+        @Override
+        public JvmLimits limits() {
+            return new ProcessLauncher().limits();
+        }
+
+        @Override
+        public boolean allowsTraffic(long traffic) {
+            return true;
+        }
+
+        @Override
+        public void limitReached(ResourceLimit limit) {
+            NOTED.add(limit);
+        }
+
+        @Override
+        public void failed(String words) {
+            throw new IllegalStateException(words);
+        }
+    }
+
+    @Test
+    void showWhatACompilerHereWouldShow() {
+        try (LearnerJava there = java();
+                LearnerJava here = LearnerJava.open(LearnerSettings.of(List.of()), HEARD)) {
+            for (String source : List.of(
+                    "int five = 5; five; five + 1",
+                    "int twice(int n) { return 2 * n; }",
+                    "twice(21)",
+                    "int half(int n) { return missing(n); }",
+                    "half(2)",
+                    "record Dog(int age) {}",
+                    "new Dog(3)",
+                    "int x = \"no\";",
+                    "List.of(1).add(2);",
+                    "throw new IllegalStateException(\"why\", new RuntimeException(\"that\"));",
+                    "for (int i = 0; i < 3; i++) { five += i; }",
+                    "five")) {
+                assertThat(there.evaluate(source).shown())
+                        .as(source)
+                        .isEqualTo(here.evaluate(source).shown());
+            }
+            assertThat(there.completeness("if (five > 3) {")).isEqualTo(Completeness.INCOMPLETE);
+            assertThat(there.completeness("")).isEqualTo(Completeness.EMPTY);
+            assertThat(there.snippets()).isEqualTo(here.snippets());
+            assertThat(there.variables()).isEqualTo(here.variables());
+        }
+    }
+
+    @Test
+    void endWithWhatTakesTheirMemoryAndServeTheNextOne() {
+        String constants = IntStream.rangeClosed(1, 14)
+                .mapToObj(i -> "static final String A" + i + " = A" + (i - 1) + (" + A" + (i - 1)).repeat(3) + ";")
+                .collect(Collectors.joining(" "));
+        NOTED.clear();
+        try (LearnerJava java = java()) {
+            assertThat(java.evaluate("int before = 1;").succeeded()).isTrue();
+            Evaluation bomb = java.evaluate(
+                    "class Bomb { static final String A0 = \"" + "x".repeat(64) + "\"; " + constants + " }");
+            assertThat(bomb.results())
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            Result.Ended.class,
+                            ended -> assertThat(ended.cause()).isEqualTo(Result.Cause.COMPILATION));
+            assertThat(bomb.shown().toString()).contains("limit: compilation");
+            assertThat(java.evaluate("1 + 1").succeeded()).isFalse();
+            assertThat(java.completeness("1 +")).isNotEqualTo(Completeness.INCOMPLETE);
+        }
+        assertThat(NOTED).contains(ResourceLimit.COMPILATION);
+        try (LearnerJava next = java()) {
+            assertThat(next.evaluate("1 + 1").shown())
+                    .singleElement()
+                    .asString()
+                    .endsWith("==> 2");
+        }
+    }
+
+    @Test
+    void thatAMachineShortOfMemoryKillsAreNobodysFault() {
+        NOTED.clear();
+        try (LearnerJava java = java()) {
+            assertThat(java.evaluate("int before = 1;").succeeded()).isTrue();
+            ProcessHandle.current()
+                    .children()
+                    // Of a long command line only the beginning is told.
+                    .filter(child -> child.info().commandLine().orElse("").contains("-XX:+ExitOnOutOfMemoryError"))
+                    .forEach(ProcessHandle::destroyForcibly);
+
+            assertThatThrownBy(() -> java.evaluate("1 + 1"))
+                    .hasMessageContaining("does not have the time or the memory");
+        }
+        assertThat(NOTED).isEmpty();
+    }
+
+    @Test
+    void takeNoSourceWithoutEnd() {
+        try (LearnerJava java = java()) {
+            assertThat(java.evaluate("String s = \"" + "x".repeat(200_000) + "\";")
+                            .shown()
+                            .toString())
+                    .contains("limit: compilation");
+        }
+    }
+}
