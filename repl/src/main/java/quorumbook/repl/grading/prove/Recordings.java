@@ -81,8 +81,9 @@ public record Recordings(Versions versions, String command) {
         } catch (IOException e) {
             return stale(answer, "%s cannot be read (%s).".formatted(answer.recordingFile(), e.getMessage()));
         }
-        Optional<String> change =
-                recording.inputs().changeTo(inputs(answer)).or(() -> revisionChange(answer, recording));
+        Optional<String> change = recording.inputs().answer().equals(answer.digest())
+                ? revisionChange(answer, recording)
+                : Optional.of("the answer has changed");
         if (change.isPresent()) {
             return stale(answer, "The recording is stale: %s.".formatted(change.get()));
         }

@@ -191,11 +191,10 @@ class RecordingsTest {
     }
 
     @Test
-    void isStaleOnlyWhenAServerOfItsOwnClusterHasAnotherVersion() {
+    void staysCurrentWhenTheServersAreUpgraded() {
         store("bad");
 
-        assertStale(recordings(new Versions("3.9.6", "4.3.1", "3.9.2")).replay(wrong()), "3.9.6");
-        assertThat(recordings(new Versions("3.9.5", "4.4.0", "3.9.2"))
+        assertThat(recordings(new Versions("3.9.6", "4.4.0", "3.9.2"))
                         .replay(wrong())
                         .status())
                 .isEqualTo(Status.AS_DECLARED);
