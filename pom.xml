@@ -33,11 +33,16 @@
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
         <!-- What the learner meets: also the tags of the images, see quorumbook.labs.cluster.config.Versions. -->
-        <zookeeper.version>3.9.6</zookeeper.version>
-        <kafka.version>4.3.1</kafka.version>
+        <zookeeper.version>3.9.7</zookeeper.version>
+        <kafka.version>4.4.0</kafka.version>
         <kafka-zk.version>3.9.2</kafka-zk.version>
-        <!-- The ZooKeeper client that this Kafka is released with. -->
-        <kafka-zk.client.version>3.8.4</kafka-zk.client.version>
+
+        <!-- Newer than what the servers and Curator ask for, because of known vulnerabilities: see docs/security.md.
+             labs/servers/kafka-3 has more of these. -->
+        <snappy.version>1.1.10.9</snappy.version>
+        <lz4.version>1.11.4</lz4.version>
+        <zstd.version>1.5.7-17</zstd.version>
+        <guava.version>33.7.2-jre</guava.version>
 
         <testcontainers.version>2.0.5</testcontainers.version>
         <curator.version>5.9.0</curator.version>
@@ -56,7 +61,6 @@
         <log4j.version>2.25.5</log4j.version>
         <!-- What ZooKeeper's server needs beside its own jar, as its POM of that version says. -->
         <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-        <snappy.version>1.1.10.5</snappy.version>
         <logback.version>1.3.15</logback.version>
         <!-- What zkCli's commands parse their options with; ZooKeeper's own POM leaves it out. -->
         <commons-cli.version>1.5.0</commons-cli.version>
@@ -160,6 +164,26 @@
                 <groupId>org.apache.kafka</groupId>
                 <artifactId>kafka-clients</artifactId>
                 <version>${kafka.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.xerial.snappy</groupId>
+                <artifactId>snappy-java</artifactId>
+                <version>${snappy.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>at.yawk.lz4</groupId>
+                <artifactId>lz4-java</artifactId>
+                <version>${lz4.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.luben</groupId>
+                <artifactId>zstd-jni</artifactId>
+                <version>${zstd.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.guava</groupId>
+                <artifactId>guava</artifactId>
+                <version>${guava.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.testcontainers</groupId>

@@ -25,7 +25,6 @@
         <dependency>
             <groupId>org.xerial.snappy</groupId>
             <artifactId>snappy-java</artifactId>
-            <version>${snappy.version}</version>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>

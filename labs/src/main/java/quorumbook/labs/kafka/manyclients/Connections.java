@@ -14,8 +14,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 import quorumbook.labs.cluster.Endpoint;
 
 /**
@@ -48,6 +48,7 @@ final class Connections implements AutoCloseable {
                 "none"));
         this.client = ClientUtils.createNetworkClient(
                 config,
+                List.of(broker.toString()),
                 clientId,
                 metrics,
                 "lab",
