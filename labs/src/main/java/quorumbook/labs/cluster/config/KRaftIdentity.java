@@ -11,7 +11,9 @@ import quorumbook.labs.cluster.NodeSpec;
  * meta.properties} alone a cluster would start too, but with only {@code metadata.version} finalised, unlike any real one.
  */
 public final class KRaftIdentity {
-    public static final String CHECKPOINT = "bootstrap.checkpoint";
+    /** The first snapshot of the metadata log, with the features of a new cluster. Only controllers have it. */
+    public static final String CHECKPOINT = "__cluster_metadata-0/00000000000000000000-0000000000.checkpoint";
+
     public static final String META = "meta.properties";
 
     private final String clusterId;
@@ -25,7 +27,7 @@ public final class KRaftIdentity {
     /**
      * A new cluster's.
      *
-     * @param checkpoint the {@code bootstrap.checkpoint} of that version of Kafka; with static voters it names no node
+     * @param checkpoint the {@link #CHECKPOINT} of that version of Kafka; with static voters it names no node
      */
     public static KRaftIdentity fresh(byte[] checkpoint) {
         return new KRaftIdentity(Uuid.randomUuid().toString(), checkpoint.clone());
@@ -40,7 +42,9 @@ public final class KRaftIdentity {
         if (clusterId.isEmpty()) {
             return Map.of();
         }
-        return Map.of(META, meta(clusterId, node), CHECKPOINT, checkpoint);
+        return node.duty() == NodeSpec.Duty.BROKER
+                ? Map.of(META, meta(clusterId, node))
+                : Map.of(META, meta(clusterId, node), CHECKPOINT, checkpoint);
     }
 
     /** The {@value #META} of a new data folder. */

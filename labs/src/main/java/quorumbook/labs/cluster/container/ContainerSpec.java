@@ -3,7 +3,6 @@ package quorumbook.labs.cluster.container;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,8 +100,14 @@ record ContainerSpec(
 
     /** What the data folder holds before a first start. */
     Map<String, byte[]> dataFiles(NodeFiles files) {
-        Map<String, byte[]> data = new HashMap<>();
-        files.data().forEach((name, content) -> data.put(layout().data() + "/" + name, content));
+        Map<String, byte[]> data = new TreeMap<>();
+        files.data().forEach((name, content) -> {
+            data.put(layout().data() + "/" + name, content);
+            if (name.contains("/")) {
+                // The engine would create the folder for root, and the server could not write there.
+                data.put(layout().data() + "/" + name.substring(0, name.lastIndexOf('/') + 1), new byte[0]);
+            }
+        });
         return data;
     }
 }

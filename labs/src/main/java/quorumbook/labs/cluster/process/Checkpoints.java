@@ -35,7 +35,7 @@ final class Checkpoints {
 
     /** @param scratch a folder that does not exist yet and may be used */
     byte[] bytes(Path scratch) throws IOException {
-        Path kept = state.resolve("kafka-" + Versions.built().kafka() + "." + KRaftIdentity.CHECKPOINT);
+        Path kept = state.resolve("kafka-" + Versions.built().kafka() + ".bootstrap.checkpoint");
         if (!Files.exists(kept)) {
             AtomicFiles.writeOwnerOnly(kept, format(scratch));
         }

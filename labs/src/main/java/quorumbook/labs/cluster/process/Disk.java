@@ -35,7 +35,9 @@ sealed interface Disk {
         public void lay(NodeFiles files) throws IOException {
             Files.createDirectories(data);
             for (Map.Entry<String, byte[]> file : files.data().entrySet()) {
-                Files.write(data.resolve(file.getKey()), file.getValue());
+                Path path = data.resolve(file.getKey());
+                Files.createDirectories(path.getParent());
+                Files.write(path, file.getValue());
             }
         }
 

@@ -65,12 +65,19 @@ class ConfigWriterTest {
                 .contains("listeners=CLIENT://127.0.0.1:21022,BROKERS://127.0.0.1:22022,CONTROLLER://127.0.0.1:23022\n")
                 .contains("inter.broker.listener.name=BROKERS\n")
                 .contains("offsets.topic.replication.factor=3\n");
-        assertThat(node.data().get("bootstrap.checkpoint")).isEqualTo(CHECKPOINT);
+        assertThat(node.data().get("__cluster_metadata-0/00000000000000000000-0000000000.checkpoint"))
+                .isEqualTo(CHECKPOINT);
         assertThat(node.data().get("meta.properties"))
                 .asString(UTF_8)
                 .contains("node.id=2\n")
                 .contains("cluster.id=")
                 .contains("directory.id=");
+    }
+
+    @Test
+    void onlyAControllerGetsTheFirstSnapshotOfTheMetadata() {
+        assertThat(files(KRaft.separate(1, 1), controller(1)).data()).containsKey(KRaftIdentity.CHECKPOINT);
+        assertThat(files(KRaft.separate(1, 1), kafka(1)).data()).containsOnlyKeys(KRaftIdentity.META);
     }
 
     @Test
