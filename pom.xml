@@ -640,6 +640,29 @@
                         </executions>
                     </plugin>
                     <plugin>
+                        <!-- One bill of materials for the program and the servers. -->
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>2.9.1</version>
+                        <inherited>false</inherited>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>makeAggregateBom</goal>
+                                </goals>
+                                <configuration>
+                                    <projectType>application</projectType>
+                                    <includeProvidedScope>false</includeProvidedScope>
+                                    <excludeArtifactId>quorumbook-answers</excludeArtifactId>
+                                    <outputFormat>json</outputFormat>
+                                    <outputName>bom.cdx</outputName>
+                                    <skipAttach>true</skipAttach>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
                         <groupId>org.jreleaser</groupId>
                         <artifactId>jreleaser-maven-plugin</artifactId>
                         <version>1.23.0</version>

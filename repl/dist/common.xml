@@ -76,6 +76,11 @@
     </fileSets>
     <files>
         <file>
+            <source>${root}/target/bom.cdx.json</source>
+            <outputDirectory>.</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>${root}/repl/target/app/class-path</source>
             <outputDirectory>lib</outputDirectory>
             <fileMode>0644</fileMode>
