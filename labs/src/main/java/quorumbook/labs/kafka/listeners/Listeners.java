@@ -91,7 +91,10 @@ public final class Listeners extends Exercise {
                         "request.timeout.ms",
                         WRITE_MILLIS / 2,
                         "delivery.timeout.ms",
-                        WRITE_MILLIS));
+                        WRITE_MILLIS,
+                        // With this check, one wrong address closes all connections, and any write may fail.
+                        "metadata.cluster.check.enable",
+                        false));
         try {
             for (int partition = 0; partition < BROKERS.size(); partition++) {
                 var sent = producer.send(new ProducerRecord<>(trial.given("topic"), partition, "lab", "test"));
