@@ -24,7 +24,7 @@ const MAX_PASSAGES = 10;
 /** @type {{lessons: Lesson[], subjects: Subject[], entries: Entry[]}} */
 const index = Reflect.get(globalThis, 'searchIndex');
 const input = /** @type {HTMLInputElement} */ (document.getElementById('query'));
-const status = /** @type {HTMLElement} */ (document.getElementById('count'));
+const summary = /** @type {HTMLElement} */ (document.getElementById('count'));
 const results = /** @type {HTMLElement} */ (document.getElementById('results'));
 
 /** @param {string} text */
@@ -164,8 +164,8 @@ function search() {
   const entries = findEntries(query);
   const terms = termsOf(query);
   const items = [...entries.map(entryItem), ...findLessons(terms, normalized(query).trim(), entries).map(text => lessonItem(text, terms))];
-  const { textEmpty = '', textNone = '', textFound = '' } = status.dataset;
-  status.textContent = !query ? textEmpty : items.length === 0 ? textNone : textFound.replace('{0}', String(items.length));
+  const { textEmpty = '', textNone = '', textFound = '' } = summary.dataset;
+  summary.textContent = !query ? textEmpty : items.length === 0 ? textNone : textFound.replace('{0}', String(items.length));
   results.replaceChildren(...items);
 }
 
