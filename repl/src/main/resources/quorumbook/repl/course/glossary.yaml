@@ -1,4 +1,4 @@
-# The exceptions and settings that /search explains. Defaults are those of ZooKeeper 3.9 and Kafka 4.3.
+# The exceptions and settings that /search explains. Defaults are those of the versions in pom.xml.
 #   terms:    the names that find the entry; the first is the one that the prompt offers
 #   messages: parts of error messages that mean the same, where a tool prints no exception's name. The error codes of
 #             Kafka's exceptions, and their standard messages, are known without being listed.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What {@code --help} of each tool of Kafka 4.3 lists, for completion: words that say what to do, then options. Left out are
+ * What {@code --help} of each of Kafka's tools lists, for completion: words that say what to do, then options. Left out are
  * the brokers' addresses, which are filled in, and what is deprecated.
  */
 final class KafkaOptions {

@@ -17,13 +17,13 @@ record KafkaTool(String name, String mainClass, String address) {
     private static final String BROKERS = "--bootstrap-server";
     private static final String TOOLS = "org.apache.kafka.tools.";
 
-    /** All that are offered, sorted by name. The main classes are those of the scripts of Kafka 4.3. */
+    /** All that are offered, sorted by name. The main classes are those of Kafka's scripts. */
     static final List<KafkaTool> ALL = List.of(
             new KafkaTool("kafka-acls", TOOLS + "AclCommand", BROKERS),
             new KafkaTool("kafka-broker-api-versions", TOOLS + "BrokerApiVersionsCommand", BROKERS),
             new KafkaTool("kafka-client-metrics", TOOLS + "ClientMetricsCommand", BROKERS),
             new KafkaTool("kafka-cluster", TOOLS + "ClusterTool", BROKERS),
-            new KafkaTool("kafka-configs", "kafka.admin.ConfigCommand", BROKERS),
+            new KafkaTool("kafka-configs", TOOLS + "ConfigCommand", BROKERS),
             new KafkaTool("kafka-console-consumer", TOOLS + "consumer.ConsoleConsumer", BROKERS),
             new KafkaTool("kafka-console-producer", TOOLS + "ConsoleProducer", BROKERS),
             new KafkaTool("kafka-console-share-consumer", TOOLS + "consumer.ConsoleShareConsumer", BROKERS),
