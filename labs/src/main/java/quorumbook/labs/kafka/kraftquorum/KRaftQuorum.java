@@ -38,11 +38,14 @@ public final class KRaftQuorum extends Exercise {
     private static final Question<Boolean> CREATE_WITH_TWO =
             yesOrNo("create-with-two", "The active controller is killed. Can a topic be created a few seconds later?");
     private static final Question<Boolean> CREATE_WITH_ONE = yesOrNo(
-            "create-with-one", "A second controller is killed. Three of the five nodes run. Can a topic be created?");
+            "create-with-one",
+            "A second controller is killed. One controller and both brokers are still running. Can a topic be created?");
     private static final Question<Boolean> WRITE_AND_READ = yesOrNo(
-            "write-and-read", "With only one controller, can clients write to an existing topic and read from it?");
+            "write-and-read",
+            "With only one of the three controllers running, can clients write to an existing topic and read from it?");
     private static final Question<Boolean> NEW_LEADER = yesOrNo(
-            "new-leader", "With only one controller, a partition's leader is killed. Does its follower take over?");
+            "new-leader",
+            "With only one of the three controllers running, a partition's leader is killed. Does its follower take over?");
 
     private static final Check VOTERS_WERE_FOUND =
             check("voters-were-found", "you found the voters", KRaftQuorum::voters);

@@ -32,7 +32,7 @@ public final class MinInSync extends Exercise {
 
     private static final Question<String> SLOW_FOLLOWER = new Question<>(
             "slow-follower",
-            "The minimum is 2, and one follower has frozen. Is the next write with acks=all immediate, delayed or rejected?",
+            "The minimum is 2, and one follower is paused. Is the next write with acks=all immediate, delayed or rejected?",
             AnswerType.oneOf("immediate", "delayed", "rejected"));
     private static final Question<Boolean> ACKS_1 = new Question<>(
             "acks-1",

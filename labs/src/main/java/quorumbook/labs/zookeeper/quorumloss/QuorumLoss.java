@@ -22,8 +22,8 @@ import quorumbook.labs.kit.Question;
 
 /** Four servers lose their majority: what still works, and a client whose writes neither vanish nor double. */
 public final class QuorumLoss extends Exercise {
-    private static final Question<Long> TOLERATED =
-            new Question<>("tolerated", "How many of four servers can fail while writes go on?", AnswerType.number());
+    private static final Question<Long> TOLERATED = new Question<>(
+            "tolerated", "How many of four servers can fail without stopping writes?", AnswerType.number());
     private static final Question<Boolean> READS =
             new Question<>("reads", "Without a majority, do the remaining servers answer reads?", AnswerType.yesOrNo());
 
