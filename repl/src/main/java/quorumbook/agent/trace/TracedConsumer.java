@@ -45,7 +45,7 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
         super(settings, keys, values);
     }
 
-    /** A null is for the client to refuse, here and in {@link #partitions}. */
+    /** Accepts null, as {@link #partitions} does, so that the learner gets the real client's exception for it. */
     static String offsets(@Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
         return Stream.ofNullable(offsets)
                 .flatMap(all -> all.entrySet().stream())

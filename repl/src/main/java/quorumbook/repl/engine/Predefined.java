@@ -62,8 +62,13 @@ public final class Predefined {
             CONSUMER + "(String group) { return quorumbook.agent.GivenKafka.consumer(group, java.util.Map.of()); }",
             CONSUMER + "(String group, " + MORE + ") { return quorumbook.agent.GivenKafka.consumer(group, more); }");
 
+    /**
+     * A new predefined variable needs a constant here and its name in {@link #NAMES}. {@code Preloader} declares it,
+     * {@code Initializers} must know that it is a client, and {@code HelpCommand} lists its help page.
+     */
     public static final PredefinedVariable ZK = new PredefinedVariable(
             "zk", "org.apache.zookeeper.ZooKeeper zk;", "zk = quorumbook.agent.GivenZooKeeper.open();");
+
     public static final PredefinedVariable ADMIN = new PredefinedVariable(
             "admin", "org.apache.kafka.clients.admin.Admin admin;", "admin = quorumbook.agent.GivenKafka.admin();");
 
@@ -79,7 +84,7 @@ public final class Predefined {
 
     /** A variable that is declared early and gets its value when it is first mentioned, since a connection costs time. */
     public record PredefinedVariable(String name, String declaration, String opening) {
-        /** Opens the client and assigns no snippet's variable. */
+        /** A variant that only opens the client, for a program of source files, which gets it from the agent. */
         public PredefinedVariable forSourceFilesOnly() {
             return new PredefinedVariable(name, declaration, "{" + opening.substring(opening.indexOf('=') + 1) + "}");
         }

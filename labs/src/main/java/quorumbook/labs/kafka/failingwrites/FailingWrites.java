@@ -139,7 +139,7 @@ public final class FailingWrites extends Drill {
         // Histories of earlier releases lack this note.
         long restamped = evidence.find(RESTAMPED).orElse(0L);
         return restamped == 0
-                ? pass("the retention and the timestamp type are as the ticket requires")
+                ? pass("the retention and the timestamp type are as the task requires")
                 : failure.see(
                                 "kafka-console-consumer --topic {0} --from-beginning --timeout-ms 3000 --formatter-property print.timestamp=true --formatter-property print.value=false",
                                 evidence.given("topic"))

@@ -51,7 +51,7 @@ final class Initializers {
     }
 
     /** The names of those declarations that may act on the cluster: they name a client, or another one that may. */
-    static Set<String> acting(List<DeclarationSnippet> declared) {
+    static Set<String> namesThatUseAClient(List<DeclarationSnippet> declared) {
         Set<String> acting = new HashSet<>();
         boolean more = true;
         while (more) {

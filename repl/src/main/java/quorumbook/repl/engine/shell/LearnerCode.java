@@ -95,7 +95,7 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
      * variable.
      */
     List<String> actingMethods() {
-        Set<String> acting = Initializers.acting(active().filter(DeclarationSnippet.class::isInstance)
+        Set<String> acting = Initializers.namesThatUseAClient(active().filter(DeclarationSnippet.class::isInstance)
                 .map(DeclarationSnippet.class::cast)
                 .toList());
         return shell.methods().map(MethodSnippet::name).filter(acting::contains).toList();
