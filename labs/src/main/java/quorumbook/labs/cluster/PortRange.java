@@ -33,7 +33,13 @@ public enum PortRange {
 
     /** One of its ports, free or not. */
     public int draw(RandomGenerator random) {
-        return first + random.nextInt(size);
+        int port = first + random.nextInt(size);
+        return this == ANY && isUsedByTutorials(port) ? draw(random) : port;
+    }
+
+    /** Ports such as 12181 and 19092, which the learner's clients refuse unless the lab has given them. */
+    private static boolean isUsedByTutorials(int port) {
+        return port / 10 == 1218 || port / 10 == 1909;
     }
 
     /** For a sentence: "between 10000 and 20999". */

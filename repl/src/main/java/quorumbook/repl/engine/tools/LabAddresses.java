@@ -2,30 +2,21 @@ package quorumbook.repl.engine.tools;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.agent.client.UsualAddress;
+import quorumbook.labs.cluster.PortRange;
 import quorumbook.labs.kit.Message;
 
 /**
  * Replaces the addresses that tutorials use, in a tool's arguments, with those of the lab's servers. A server of the user's own may
  * listen at such an address, so no tool may connect to it.
  */
-final class LabAddresses {
-    private static final String THIS_MACHINE = "localhost(?:\\.localdomain)?|127(?:\\.\\d+){1,3}|0\\.0\\.0\\.0"
-            + "|\\[?[0:]*:[01]?]?|host\\.docker\\.internal|";
-    private static final String ZOOKEEPER_PORTS = "[1-4]?218\\d|[23]888";
-    private static final String KAFKA_PORTS = "[1-4]?909\\d|9[1-3]92";
-
-    /** Without a port, ZooKeeper's client takes 2181. */
-    private static final Pattern USUAL = Pattern.compile(
-            "(?=.)(?:\\w+://)?(?:(?<local>" + THIS_MACHINE + ")"
-                    + "|(?:zookeeper|zoo|zk|kafka|broker|(?:kafka-)?controller)[-_]?(?<number>\\d{1,2})?)"
-                    + "(?::(?<port>(?<ofZooKeeper>" + ZOOKEEPER_PORTS + ")|" + KAFKA_PORTS + "))?",
-            Pattern.CASE_INSENSITIVE);
-
+public final class LabAddresses {
     /** Some tools take an option with one dash, or any unique prefix of it; kafka-cluster also has -b and -C. */
     private static final Pattern OPTION_WITH_VALUE =
             Pattern.compile("(--?b[a-z-]*=|(?:.*=)?bootstrap\\.(?:servers|controllers)\\s*=|-[bC](?=.*:\\d))(.*)");
@@ -36,7 +27,7 @@ final class LabAddresses {
     private LabAddresses() {}
 
     /** A chroot path at the end stays. */
-    static String inConnectString(String typed, String ensemble) {
+    public static String inConnectString(String typed, String ensemble) {
         int path = typed.contains("/") ? typed.indexOf('/') : typed.length();
         return replace(typed.substring(0, path), ensemble) + typed.substring(path);
     }
@@ -47,7 +38,7 @@ final class LabAddresses {
      *
      * @param tell gets a sentence for each change that the learner could notice
      */
-    static List<String> inKafkaArguments(List<String> typed, String brokers, Consumer<String> tell) {
+    public static List<String> inKafkaArguments(List<String> typed, String brokers, Consumer<String> tell) {
         List<String> arguments = new ArrayList<>();
         for (int at = 0; at < typed.size(); at++) {
             Matcher joined = OPTION_WITH_VALUE.matcher(typed.get(at));
@@ -78,11 +69,11 @@ final class LabAddresses {
             return List.of(
                     option.equals("-C") ? "-b" : option.replaceFirst("[a-z-]+", "--bootstrap-server"), addresses);
         }
-        Matcher first = USUAL.matcher(typed.split(",", 2)[0]);
-        if (first.matches() && first.group("ofZooKeeper") != null) {
+        String first = typed.split(",", 2)[0];
+        if (first.contains(":") && UsualAddress.of(first).filter(UsualAddress::isOfZooKeeper).isPresent()) {
             tell.accept(Message.of(
                     "{0} is an address of ZooKeeper, but this tool needs a broker. It runs with the brokers of this lab.",
-                    first.group()));
+                    first));
         }
         return List.of(option, addresses);
     }
@@ -97,21 +88,19 @@ final class LabAddresses {
 
     /** A port of the lab or a host name with a number means that server, and any other usual address means all of them. */
     private static Stream<String> meant(String address, List<String> servers) {
-        Matcher usual = USUAL.matcher(address.strip());
-        if (!usual.matches()) {
+        Optional<UsualAddress> found = UsualAddress.of(address);
+        if (found.isEmpty()) {
             return Stream.of(address);
         }
-        String local = "127.0.0.1:" + usual.group("port");
+        UsualAddress usual = found.get();
+        String local = "127.0.0.1:" + usual.port();
         // The playground's first server has the usual port, which stands for the whole cluster unless it is typed as
         // shown.
-        if (servers.contains(address) || (usual.group("local") != null && isDrawn(usual) && servers.contains(local))) {
+        boolean isDrawn = usual.isLocal() && usual.port() >= PortRange.ANY.first();
+        if (servers.contains(address) || (isDrawn && servers.contains(local))) {
             return Stream.of(local);
         }
-        int number = usual.group("number") == null ? 0 : Integer.parseInt(usual.group("number"));
+        int number = usual.number();
         return number >= 1 && number <= servers.size() ? Stream.of(servers.get(number - 1)) : servers.stream();
-    }
-
-    private static boolean isDrawn(Matcher usual) {
-        return usual.group("port") != null && usual.group("port").length() > 4;
     }
 }

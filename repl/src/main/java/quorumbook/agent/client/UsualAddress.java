@@ -1,0 +1,43 @@
+package quorumbook.agent.client;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An address that tutorials use, such as {@code localhost:2181} or {@code kafka2:9092}. A server of the user's own may listen
+ * there, so Java clients refuse it and tools replace it, unless it is the lab's own.
+ *
+ * @param isLocal whether the host is this machine
+ * @param number the number at the end of a name such as {@code kafka2}; 0 if there is none
+ * @param port 2181 if none is given, as in ZooKeeper's client
+ */
+public record UsualAddress(boolean isLocal, int number, int port) {
+    private static final String THIS_MACHINE = "localhost(?:\\.localdomain)?|127(?:\\.\\d+){1,3}|0\\.0\\.0\\.0"
+            + "|\\[?[0:]*:[01]?]?|host\\.docker\\.internal|";
+    private static final String ZOOKEEPER_PORTS = "[1-4]?218\\d|[23]888";
+    private static final String KAFKA_PORTS = "[1-4]?909\\d|9[1-3]92";
+    private static final int DEFAULT_PORT = 2181;
+
+    private static final Pattern USUAL = Pattern.compile(
+            "(?=.)(?:\\w+://)?(?:(?<local>" + THIS_MACHINE + ")"
+                    + "|(?:zookeeper|zoo|zk|kafka|broker|(?:kafka-)?controller)[-_]?(?<number>\\d{1,2})?)"
+                    + "(?::(?<port>" + ZOOKEEPER_PORTS + "|" + KAFKA_PORTS + "))?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Empty for any other address. */
+    public static Optional<UsualAddress> of(String address) {
+        Matcher usual = USUAL.matcher(address.strip());
+        if (!usual.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new UsualAddress(
+                usual.group("local") != null,
+                usual.group("number") == null ? 0 : Integer.parseInt(usual.group("number")),
+                usual.group("port") == null ? DEFAULT_PORT : Integer.parseInt(usual.group("port"))));
+    }
+
+    public boolean isOfZooKeeper() {
+        return Integer.toString(port).matches(ZOOKEEPER_PORTS);
+    }
+}
