@@ -21,6 +21,9 @@ import quorumbook.agent.worker.LearnerFrames;
  * programs cast slf4j's objects to its classes. The clients always get our loggers, which {@link AgentLogger} explains.
  */
 public final class Slf4jProvider implements SLF4JServiceProvider {
+    /** System property of a JVM that has the learner's own libraries. Other JVMs do not search their jars for a backend. */
+    public static final String OWN_LIBRARIES = "quorumbook.agent.ownLibraries";
+
     private static final List<String> CLIENTS =
             List.of("org.apache.kafka.", "org.apache.zookeeper.", "org.apache.curator.", "io.netty.");
 
@@ -30,9 +33,10 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final MDCAdapter mdc = new BasicMDCAdapter();
-    private final Optional<SLF4JServiceProvider> backend = startBackend();
+    private final boolean hasOwnLibraries = Boolean.getBoolean(OWN_LIBRARIES);
+    private final Optional<SLF4JServiceProvider> backend = hasOwnLibraries ? startBackend() : Optional.empty();
     private final Optional<ILoggerFactory> backendFactory =
-            backend.map(SLF4JServiceProvider::getLoggerFactory).or(Slf4jProvider::factoryForSlf4j1);
+            backend.map(SLF4JServiceProvider::getLoggerFactory).or(() -> hasOwnLibraries ? factoryForSlf4j1() : Optional.empty());
 
     /** For slf4j. */
     public Slf4jProvider() {}

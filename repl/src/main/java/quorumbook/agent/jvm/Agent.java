@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import quorumbook.agent.protocol.Channel;
+import quorumbook.agent.protocol.CommandType;
 import quorumbook.agent.protocol.Frame;
 import quorumbook.agent.protocol.FrameInput;
 import quorumbook.agent.protocol.FrameOutput;
@@ -64,7 +65,6 @@ public final class Agent {
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "quorumbook-leave"));
         Daemons.start("quorumbook-commands", this::performAll);
         out.greet();
-        Daemons.start("quorumbook-thread-usage", threads::sampleUntilExceeded);
         try {
             readFrames();
         } catch (OutOfMemoryError e) {
@@ -111,8 +111,10 @@ public final class Agent {
     private void performAll() {
         try {
             while (true) {
-                byte[] reply = commands.perform(pending.take());
-                threads.sample();
+                byte[] command = pending.take();
+                threads.beforeCommand(CommandType.values()[command[0]]);
+                byte[] reply = commands.perform(command);
+                threads.afterCommand();
                 out.write(Channel.REPLY, reply);
             }
         } catch (OutOfMemoryError e) {

@@ -3,12 +3,15 @@ package quorumbook.agent.jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import quorumbook.agent.instrument.PortableCalls;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.thread.Daemons;
 
-/** Counts the threads that this JVM needs in a sandbox, also when it runs outside one, and tells once when they are too many. */
+/**
+ * Counts the threads that this JVM needs in a sandbox, also when it runs outside one, and tells each time that they become too
+ * many. It counts only while the learner's code runs.
+ */
 final class ThreadUsage {
     /** A sandbox allows 200, which include the JVM's internal threads. */
     private static final int MAX_THREADS = 180;
@@ -20,8 +23,14 @@ final class ThreadUsage {
     private static final int FILE_TYPE = 0xF000;
     private static final int SOCKET = 0xC000;
 
+    private static final boolean IS_SANDBOXED = System.getProperty(PortableCalls.PID) != null;
+
     private final Runnable onExceeded;
-    private final CountDownLatch exceeded = new CountDownLatch(1);
+    // Guarded by this.
+    private boolean hasWorkers;
+    private boolean runsLearnerCode;
+    private boolean isPolling;
+    private boolean exceeded;
 
     ThreadUsage(Runnable onExceeded) {
         this.onExceeded = onExceeded;
@@ -29,13 +38,28 @@ final class ThreadUsage {
 
     /** Call it on a thread of the agent's, whose group contains those of the learner's code. */
     static long now() {
-        boolean isSandboxed = System.getProperty(PortableCalls.PID) != null;
-        return Thread.activeCount() + (isSandboxed ? 0 : THREADS_PER_CONNECTION * sockets());
+        return Thread.activeCount() + (IS_SANDBOXED ? 0 : THREADS_PER_CONNECTION * sockets());
     }
 
-    void sampleUntilExceeded() {
+    /** Workers also run between commands, and their JVM ends with them. A sandbox enforces the limit, so it needs no polling. */
+    synchronized void beforeCommand(CommandType type) {
+        hasWorkers |= type == CommandType.OPEN_LOG || type == CommandType.OPEN_INSTANCE;
+        runsLearnerCode = hasWorkers || type == CommandType.INVOKE || type == CommandType.INVOKE_PROGRAM;
+        if (runsLearnerCode && !IS_SANDBOXED && !isPolling) {
+            isPolling = true;
+            Daemons.start("quorumbook-thread-usage", this::poll);
+        }
+    }
+
+    synchronized void afterCommand() {
+        sample();
+        runsLearnerCode = hasWorkers;
+    }
+
+    private synchronized void poll() {
         try {
-            while (!exceeded.await(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+            while (runsLearnerCode) {
+                wait(SAMPLE_MILLIS);
                 sample();
             }
         } catch (InterruptedException e) {
@@ -43,13 +67,18 @@ final class ThreadUsage {
         } catch (OutOfMemoryError e) {
             // The learner's code has filled the heap, and gets its own error.
             return;
+        } finally {
+            isPolling = false;
         }
     }
 
-    synchronized void sample() {
-        if (exceeded.getCount() > 0 && now() > MAX_THREADS) {
-            exceeded.countDown();
-            onExceeded.run();
+    private void sample() {
+        if (runsLearnerCode) {
+            boolean before = exceeded;
+            exceeded = now() > MAX_THREADS;
+            if (exceeded && !before) {
+                onExceeded.run();
+            }
         }
     }
 

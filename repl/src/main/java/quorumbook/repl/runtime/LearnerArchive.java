@@ -29,7 +29,7 @@ public record LearnerArchive(Path place) {
 
     /** What the learner's JVM is made of, with its archive where there is one. */
     public static LearnerSettings settings() {
-        LearnerSettings settings = LearnerSettings.of(OwnLibraries.after(ClassPaths.learner()));
+        LearnerSettings settings = OwnLibraries.settingsAfter(ClassPaths.learner());
         return ofThisStart()
                 .map(archive -> settings.withArchive(archive.place()))
                 .orElse(settings);

@@ -17,6 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.snippet.LearnerSettings;
 
 /** The jars and class folders of {@code --class-path}. They are set once, before the prompt opens. Graders never have them. */
 public final class OwnLibraries {
@@ -41,12 +42,14 @@ public final class OwnLibraries {
     }
 
     /** Ours and the agent come first, or the class-data archive would not fit. */
-    static List<Path> after(List<Path> ours) {
-        return packages.isEmpty()
-                ? ours
-                : Stream.of(ours, List.of(JvmSpec.agentPath()), packages.keySet())
-                        .flatMap(Collection::stream)
-                        .toList();
+    static LearnerSettings settingsAfter(List<Path> ours) {
+        if (packages.isEmpty()) {
+            return LearnerSettings.of(ours);
+        }
+        List<Path> all = Stream.of(ours, List.of(JvmSpec.agentPath()), packages.keySet())
+                .flatMap(Collection::stream)
+                .toList();
+        return LearnerSettings.of(all).withOwnLibraries();
     }
 
     public static boolean contain(Path library) {

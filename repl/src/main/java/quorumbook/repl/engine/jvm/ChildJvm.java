@@ -85,6 +85,11 @@ public final class ChildJvm implements AutoCloseable {
         return !exchange.hasEnded() && jvm.isAlive();
     }
 
+    /** From now on, output counts from zero for the warning about a sandbox's limit. */
+    public void beginAttempt() {
+        enforcer.beginAttempt();
+    }
+
     /**
      * Sets the addresses, {@code host:port} each, to which a JVM without a network may connect.
      *

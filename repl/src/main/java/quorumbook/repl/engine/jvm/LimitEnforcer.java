@@ -1,6 +1,7 @@
 package quorumbook.repl.engine.jvm;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import quorumbook.agent.protocol.Channel;
 import quorumbook.agent.protocol.Frame;
 import quorumbook.labs.sandbox.ResourceLimit;
@@ -18,6 +19,7 @@ final class LimitEnforcer {
     private final JvmLauncher launcher;
     private final JvmLimits limits;
     private final Runnable kill;
+    private final AtomicLong attemptBytes = new AtomicLong();
     // Used only by the thread that reads frames.
     private long outputBytes;
     private long logBytes;
@@ -58,12 +60,18 @@ final class LimitEnforcer {
             return require(logBytes <= Math.max(MAX_LOG_BYTES, limits.maxOutputBytes()), ResourceLimit.OUTPUT);
         }
         boolean printed = frame.channel() == Channel.OUT || frame.channel() == Channel.ERR;
-        long before = outputBytes;
-        outputBytes += frame.payload().length + (printed ? 0 : FRAME_COST);
-        if (before <= JvmLimits.SANDBOX.maxOutputBytes() && outputBytes > JvmLimits.SANDBOX.maxOutputBytes()) {
+        long cost = frame.payload().length + (printed ? 0 : FRAME_COST);
+        outputBytes += cost;
+        long before = attemptBytes.getAndAdd(cost);
+        if (before <= JvmLimits.SANDBOX.maxOutputBytes() && before + cost > JvmLimits.SANDBOX.maxOutputBytes()) {
             note(ResourceLimit.OUTPUT);
         }
         return require(outputBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
+    }
+
+    /** Earlier output no longer counts towards the warning. It still counts towards the limit that is enforced. */
+    void beginAttempt() {
+        attemptBytes.set(0);
     }
 
     /** Records a sandbox's limit without ending the JVM. */

@@ -2,9 +2,11 @@ package quorumbook.repl.engine.snippet;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import quorumbook.agent.client.Slf4jProvider;
 import quorumbook.repl.engine.launch.JvmLauncher;
 import quorumbook.repl.engine.launch.JvmSpec;
 
@@ -26,15 +28,22 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
     }
 
     public LearnerSettings withHeap(int megabytes) {
-        return with(megabytes, spec.archive());
+        return with(megabytes, spec.archive(), spec.options());
+    }
+
+    /** For a class path that has libraries of {@code --class-path}, among which there may be a logging backend. */
+    public LearnerSettings withOwnLibraries() {
+        List<String> options = new ArrayList<>(spec.options());
+        options.add("-D" + Slf4jProvider.OWN_LIBRARIES + "=true");
+        return with(spec.heapMegabytes(), spec.archive(), options);
     }
 
     public LearnerSettings withArchive(Path path) {
-        return with(spec.heapMegabytes(), Optional.of(path));
+        return with(spec.heapMegabytes(), Optional.of(path), spec.options());
     }
 
-    private LearnerSettings with(int heap, Optional<Path> archive) {
-        JvmSpec changed = new JvmSpec(spec.javaHome(), spec.classPath(), heap, archive, OPTIONS, spec.launcher());
+    private LearnerSettings with(int heap, Optional<Path> archive, List<String> options) {
+        JvmSpec changed = new JvmSpec(spec.javaHome(), spec.classPath(), heap, archive, options, spec.launcher());
         return new LearnerSettings(changed, snippetLimit, release);
     }
 

@@ -147,6 +147,7 @@ final class SnippetJvm implements AutoCloseable {
         byte[] connection = connection(connections);
         observer.accept(connection);
         ChildJvm ready = ready();
+        ready.beginAttempt();
         ready.allowAddresses(connections.addresses(), connections.ensemble());
         ready.commandWithTimeout(connection);
     }
