@@ -14,16 +14,16 @@ import java.util.function.Predicate;
 public record InputReader(Predicate<String> needsMoreJava) {
     /**
      * The inputs, without the blank lines and comments between them. If the text only declares types and one has a
-     * {@code main} method, a call of it is added.
+     * {@code main} method, a call of it is added. See also {@link SealedOrder}.
      */
     public List<String> inputs(String text) {
-        List<String> inputs = split(text);
+        List<String> inputs = SealedOrder.parentsFirst(split(text));
         return MainMethod.withCall(inputs, List.of()).orElse(inputs);
     }
 
     /** As {@link #inputs}, for an exercise whose check calls the learner's methods. A class that has such methods is not run. */
     public List<String> inputsOfProgram(String text) {
-        List<String> inputs = split(text);
+        List<String> inputs = SealedOrder.parentsFirst(split(text));
         return MainMethod.withCall(inputs, List.of())
                 .filter(any -> !MainMethod.hasOtherMethods(inputs))
                 .orElse(inputs);
@@ -78,7 +78,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return Language.of(input) == Language.JAVA;
     }
 
-    /** As {@link #inputs}, but nothing is added. */
+    /** As {@link #inputs}, but nothing is added or moved. */
     public List<String> split(String text) {
         return splitNormalized(normalized(text));
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.repl.engine.Heard;
 import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.input.InputReader;
 
 /** Methods and types work in any order, as they do in a Java source file. */
 class DeclarationOrderTest {
@@ -139,6 +140,18 @@ class DeclarationOrderTest {
         assertThat(valueAfter(
                         "new C() instanceof A", "sealed interface A permits B, C {}", "record C() implements A {}"))
                 .endsWith("==> true");
+    }
+
+    @Test
+    void anEditedTextMayHaveANewSubclassAboveItsNewPermitsClause() {
+        java.evaluate("sealed interface Cmd permits Put {} record Put() implements Cmd {}");
+        List<String> inputs = new InputReader(any -> false).inputs("""
+                record Put() implements Cmd {}
+                record Del() implements Cmd {}
+                sealed interface Cmd permits Put, Del {}
+                """);
+
+        assertThat(valueAfter("(Object) new Del() instanceof Cmd", inputs.toArray(String[]::new))).endsWith("==> true");
     }
 
     @Test

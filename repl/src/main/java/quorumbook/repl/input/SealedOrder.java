@@ -1,0 +1,49 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Moves a type with a {@code permits} clause before its subclasses in the same text. Inputs run one by one, so a new subclass
+ * would otherwise be checked against the clause that an earlier text declared.
+ */
+final class SealedOrder {
+    private static final Pattern PARENT =
+            Pattern.compile("[^{;]*\\bsealed\\b[^{;]*\\b(?:class|interface)\\s+([^\\s<{;]+)[^{;]*\\bpermits\\b");
+
+    private SealedOrder() {}
+
+    static List<String> parentsFirst(List<String> inputs) {
+        List<String> ordered = new ArrayList<>();
+        for (String input : inputs) {
+            Matcher parent = PARENT.matcher(input.contains("permits") ? code(input) : "");
+            ordered.add(parent.lookingAt() ? placeOf(parent.group(1), ordered) : ordered.size(), input);
+        }
+        return ordered;
+    }
+
+    /** A second declaration in one text stays where it is, because the inputs between the two use the first. */
+    private static int placeOf(String parent, List<String> earlier) {
+        String name = Pattern.quote(parent) + "\\b";
+        Pattern declaration = Pattern.compile("\\b(?:class|interface)\\s+" + name);
+        Pattern subclass = Pattern.compile("[^{;]*\\b(?:extends|implements)\\b[^{;]*\\b" + name);
+        int place = earlier.size();
+        for (int index = earlier.size() - 1; index >= 0; index--) {
+            String code = code(earlier.get(index));
+            if (declaration.matcher(code).find()) {
+                return earlier.size();
+            }
+            place = subclass.matcher(code).lookingAt() ? index : place;
+        }
+        return place;
+    }
+
+    /** Empty for a command, and for source files, which javac compiles as a whole. */
+    private static String code(String input) {
+        return Language.of(input) == Language.JAVA && JavaSources.of(input).isEmpty()
+                ? JavaOutline.of(input).code()
+                : "";
+    }
+}
