@@ -178,6 +178,13 @@ enum Rule {
                                     "tools worker snippet compiler shell source advice declaration javadoc result instrument jvm tunnel launch .")),
             "quorumbook.repl.engine.result.broken"),
 
+    THE_PACKAGES_OF_THE_TOOLS_DEPEND_ONE_WAY(
+            classes()
+                    .that()
+                    .resideInAPackage("quorumbook.repl.engine.tools..")
+                    .should(new DependOnlyOnLaterPackages("quorumbook.repl.engine.tools", "zookeeper kafka .")),
+            "quorumbook.repl.engine.tools.broken"),
+
     THE_PACKAGES_OF_THE_AGENT_DEPEND_ONE_WAY(
             classes()
                     .that()
@@ -244,7 +251,7 @@ enum Rule {
                             "quorumbook.labs.cluster.process.guard..")
                     // keeps what ZooKeeper's shell prints to them out of the terminal
                     .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.engine.tools.StrayPrints")
+                    .doNotHaveFullyQualifiedName("quorumbook.repl.engine.tools.zookeeper.StrayPrints")
                     .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS),
             "quorumbook.broken.reach"),
 

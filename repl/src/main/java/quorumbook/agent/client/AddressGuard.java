@@ -73,7 +73,8 @@ public final class AddressGuard {
                 String address = uri.getHost() + ":" + uri.getPort();
                 UsualAddress.of(address)
                         .filter(usual -> usual.port() != COMMON_SERVER_PORT)
-                        .ifPresent(usual -> refuse(address, usual.isOfZooKeeper() ? "connectString()" : "bootstrapServers()"));
+                        .ifPresent(usual ->
+                                refuse(address, usual.isOfZooKeeper() ? "connectString()" : "bootstrapServers()"));
                 return before.map(selector -> selector.select(uri)).orElse(List.of(Proxy.NO_PROXY));
             }
 

@@ -35,8 +35,8 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
     private final MDCAdapter mdc = new BasicMDCAdapter();
     private final boolean hasOwnLibraries = Boolean.getBoolean(OWN_LIBRARIES);
     private final Optional<SLF4JServiceProvider> backend = hasOwnLibraries ? startBackend() : Optional.empty();
-    private final Optional<ILoggerFactory> backendFactory =
-            backend.map(SLF4JServiceProvider::getLoggerFactory).or(() -> hasOwnLibraries ? factoryForSlf4j1() : Optional.empty());
+    private final Optional<ILoggerFactory> backendFactory = backend.map(SLF4JServiceProvider::getLoggerFactory)
+            .or(() -> hasOwnLibraries ? factoryForSlf4j1() : Optional.empty());
 
     /** For slf4j. */
     public Slf4jProvider() {}

@@ -6,7 +6,7 @@ import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 import quorumbook.repl.engine.launch.ProcessLauncher;
-import quorumbook.repl.engine.tools.WarmTools;
+import quorumbook.repl.engine.tools.kafka.WarmTools;
 import quorumbook.repl.engine.worker.WorkerJvmPool;
 
 /** The cluster and the pre-started JVMs of one prompt, playground or grading job. Its attempts use them in turn. */

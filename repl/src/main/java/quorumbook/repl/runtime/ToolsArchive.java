@@ -3,7 +3,7 @@ package quorumbook.repl.runtime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import quorumbook.repl.engine.tools.KafkaTools;
+import quorumbook.repl.engine.tools.kafka.KafkaTools;
 
 /** The class-data archive of the JVM of Kafka's tools, beside the workbook's own. */
 public final class ToolsArchive {

@@ -28,15 +28,19 @@ class AddressGuardTest {
             localhost:8080             ~ 127.0.0.1:12000                ~ true
             """)
     void aTutorialsAddressIsAllowedOnlyIfAServerOfTheLabListensThere(String address, String lab, boolean allowed) {
-        assertThat(AddressGuard.isForeign(address, new Environment(lab, "", Map.of()))).isEqualTo(!allowed);
-        assertThat(AddressGuard.isForeign(address, new Environment("", lab, Map.of()))).isEqualTo(!allowed);
+        assertThat(AddressGuard.isForeign(address, new Environment(lab, "", Map.of())))
+                .isEqualTo(!allowed);
+        assertThat(AddressGuard.isForeign(address, new Environment("", lab, Map.of())))
+                .isEqualTo(!allowed);
     }
 
     @Test
     void noPortThatAServerDrawsIsAUsualOne() {
         Random random = new Random(1);
 
-        assertThat(IntStream.generate(() -> PortRange.ANY.draw(random)).limit(300_000).distinct())
+        assertThat(IntStream.generate(() -> PortRange.ANY.draw(random))
+                        .limit(300_000)
+                        .distinct())
                 .noneMatch(port -> UsualAddress.of("localhost:" + port).isPresent());
     }
 

@@ -17,7 +17,7 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.engine.result.Evaluation;
-import quorumbook.repl.engine.tools.ZkTool;
+import quorumbook.repl.engine.tools.zookeeper.ZkTool;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.Pipeline;

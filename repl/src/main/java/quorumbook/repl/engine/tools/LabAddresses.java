@@ -70,7 +70,8 @@ public final class LabAddresses {
                     option.equals("-C") ? "-b" : option.replaceFirst("[a-z-]+", "--bootstrap-server"), addresses);
         }
         String first = typed.split(",", 2)[0];
-        if (first.contains(":") && UsualAddress.of(first).filter(UsualAddress::isOfZooKeeper).isPresent()) {
+        if (first.contains(":")
+                && UsualAddress.of(first).filter(UsualAddress::isOfZooKeeper).isPresent()) {
             tell.accept(Message.of(
                     "{0} is an address of ZooKeeper, but this tool needs a broker. It runs with the brokers of this lab.",
                     first));

@@ -1,6 +1,8 @@
 /**
- * The real command-line tools at the prompt: ZooKeeper's shell in this JVM, Kafka's tools in a warm one beside it. Knows
- * nothing of lessons or terminals, and never ends the program.
+ * What the command-line tools share: {@link quorumbook.repl.engine.tools.Pipes} filters and redirects their output, and
+ * {@code LabAddresses} points them at the lab. The tools are in the two sub-packages.
+ *
+ * <p>Runs in the workbook, on the thread that runs a tool or delivers its output. {@code Pipes} closes the files that it opens.
  */
 @NullMarked
 package quorumbook.repl.engine.tools;

@@ -6,7 +6,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
-import quorumbook.repl.engine.tools.BackgroundJobs;
+import quorumbook.repl.engine.tools.kafka.BackgroundJobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 

@@ -151,7 +151,8 @@ class DeclarationOrderTest {
                 sealed interface Cmd permits Put, Del {}
                 """);
 
-        assertThat(valueAfter("(Object) new Del() instanceof Cmd", inputs.toArray(String[]::new))).endsWith("==> true");
+        assertThat(valueAfter("(Object) new Del() instanceof Cmd", inputs.toArray(String[]::new)))
+                .endsWith("==> true");
     }
 
     @Test

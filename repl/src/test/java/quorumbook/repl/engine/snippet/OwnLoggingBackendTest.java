@@ -25,7 +25,8 @@ class OwnLoggingBackendTest {
         List<Path> classPath = new ArrayList<>(LiveCluster.learnersJars());
         classPath.add(library);
 
-        try (LearnerJava java = LearnerJava.open(LearnerSettings.of(classPath).withOwnLibraries().withHeap(128), new Heard())) {
+        try (LearnerJava java = LearnerJava.open(
+                LearnerSettings.of(classPath).withOwnLibraries().withHeap(128), new Heard())) {
             Evaluation cast =
                     java.evaluate("(org.slf4j.helpers.NOPLoggerFactory) org.slf4j.LoggerFactory.getILoggerFactory()");
             Evaluation ofClient = java.evaluate("""

@@ -14,7 +14,8 @@ import quorumbook.repl.engine.launch.ProcessLauncher;
 
 class SandboxWarningsTest {
     private final ProcessLauncher launcher = new ProcessLauncher();
-    private final LearnerJava java = LearnerJava.open(LearnerSettings.of(List.of()).on(launcher), new Heard());
+    private final LearnerJava java =
+            LearnerJava.open(LearnerSettings.of(List.of()).on(launcher), new Heard());
 
     @AfterEach
     void close() {
@@ -34,7 +35,8 @@ class SandboxWarningsTest {
                     var threads = new ArrayList<Thread>();
                     for (int i = 0; i < 190; i++) threads.add(new Thread(done::acquireUninterruptibly));
                     threads.forEach(Thread::start);""")).containsExactly(ResourceLimit.PROCESSES);
-            assertThat(limitsAfter("done.release(190); for (Thread each : threads) each.join();")).isEmpty();
+            assertThat(limitsAfter("done.release(190); for (Thread each : threads) each.join();"))
+                    .isEmpty();
         }
     }
 

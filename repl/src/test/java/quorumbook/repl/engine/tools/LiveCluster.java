@@ -24,7 +24,7 @@ public record LiveCluster(Path state, Run run, Cluster cluster) implements AutoC
     }
 
     /** The jars of Kafka's tools, as the build laid them. */
-    static List<Path> kafkaJars() throws IOException {
+    public static List<Path> kafkaJars() throws IOException {
         Path lib = Path.of(System.getProperty("quorumbook.home"), "labs/servers/kafka-4/target/lib");
         try (Stream<Path> jars = Files.list(lib)) {
             return jars.sorted().toList();

@@ -1,0 +1,122 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.tools.Pipes;
+import quorumbook.repl.engine.tools.ToolFiles;
+import quorumbook.repl.input.Pipeline;
+import quorumbook.repl.input.ShellCommand;
+
+/** One consumer in a JVM of its own. Its output is shown in whole lines, after the job's number. */
+final class BackgroundJob {
+    private static final long BETWEEN_INTERRUPTS_MILLIS = 100;
+
+    private final int number;
+    private final Pipeline line;
+    private final Output screen;
+    private final Pipes pipes = new Pipes(new NumberedOutput(), new ToolFiles.OfThisMachine());
+    private final KafkaTools tools;
+    private final Thread thread = DaemonThreads.factory("background-job").newThread(this::run);
+
+    BackgroundJob(int number, Pipeline line, Output screen, Function<Output, KafkaTools> opening) {
+        this.number = number;
+        this.line = line;
+        this.screen = screen;
+        this.tools = opening.apply(pipes);
+    }
+
+    void start(String brokers) {
+        tools.connect(brokers);
+        thread.start();
+    }
+
+    String command() {
+        return line.command();
+    }
+
+    boolean isRunning() {
+        return thread.isAlive();
+    }
+
+    /** Returns when the consumer has ended, also on an interrupted thread. One that does not react is killed. */
+    void stop() {
+        boolean interrupted = false;
+        // Repeatedly, because a tool that is still starting cannot be interrupted.
+        while (thread.isAlive()) {
+            synchronized (this) {
+                tools.interrupt();
+            }
+            try {
+                thread.join(BETWEEN_INTERRUPTS_MILLIS);
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            pipes.run(
+                    line, () -> tools.run(new ShellCommand(command(), Optional.of(List.of()))), tools::outputIsEnough);
+        } catch (IllegalArgumentException | UncheckedIOException | InterruptedException e) {
+            pipes.err(Texts.of("{0}\n", e.getMessage()));
+        } finally {
+            synchronized (this) {
+                tools.close();
+            }
+            screen.event(Message.of("Job {0} has ended.", number));
+        }
+    }
+
+    private final class NumberedOutput implements Output {
+        private static final int LONGEST_LINE = 1 << 16;
+
+        private final StringBuilder partialLine = new StringBuilder();
+
+        @Override
+        public synchronized void out(String text) {
+            partialLine.append(text);
+            int end = partialLine.length() > LONGEST_LINE ? partialLine.length() : partialLine.lastIndexOf("\n") + 1;
+            if (end > 0) {
+                screen.out(numbered(partialLine.substring(0, end)));
+                partialLine.delete(0, end);
+            }
+        }
+
+        @Override
+        public void err(String text) {
+            // Splitting a message of ours into lines would lose its template.
+            screen.err(text.matches(".*\n") ? Texts.of("[{0}] {1}", number, text) : numbered(text));
+        }
+
+        private String numbered(String lines) {
+            return lines.lines().map(each -> "[" + number + "] " + each + "\n").collect(Collectors.joining());
+        }
+
+        @Override
+        public Optional<String> line(String prompt) {
+            return Optional.empty();
+        }
+
+        /** A job can always be stopped, so it needs no timeout. */
+        @Override
+        public boolean isAttended() {
+            return true;
+        }
+
+        @Override
+        public void event(String sentence) {
+            screen.event(sentence);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.input.Pipeline;
+
+/** The consumers that were started with {@code &}, by their numbers. */
+public final class BackgroundJobs implements AutoCloseable {
+    /** Each one is a JVM. */
+    private static final int MOST = 4;
+
+    private static final Duration WAIT_AFTER_SCRIPT = Duration.ofSeconds(10);
+
+    private final Output screen;
+    private final Function<Output, KafkaTools> opening;
+    private final Map<Integer, BackgroundJob> jobs = new TreeMap<>();
+    private int lastNumber;
+
+    public BackgroundJobs(Output screen, Function<Output, KafkaTools> opening) {
+        this.screen = screen;
+        this.opening = opening;
+    }
+
+    /**
+     * Returns the job's number at once.
+     *
+     * @throws IllegalArgumentException if it cannot be started; the message is for the learner
+     */
+    public synchronized int start(Pipeline line, String brokers) {
+        if (KafkaTool.named(line.command().split("\\s", 2)[0])
+                .filter(KafkaTool::isConsumer)
+                .isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Only a consumer can run in the background. Type this line without the &.");
+        }
+        if (running().size() == MOST) {
+            throw new IllegalArgumentException(
+                    Message.of("At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MOST));
+        }
+        BackgroundJob job = new BackgroundJob(++lastNumber, line, screen, opening);
+        jobs.put(lastNumber, job);
+        job.start(brokers);
+        return lastNumber;
+    }
+
+    /** The command of each job, in the order of their numbers. */
+    public synchronized Map<Integer, String> running() {
+        jobs.values().removeIf(job -> !job.isRunning());
+        Map<Integer, String> commands = new TreeMap<>();
+        jobs.forEach((number, job) -> commands.put(number, job.command()));
+        return commands;
+    }
+
+    /** Tells whether that job was running. */
+    public synchronized boolean stop(int number) {
+        Optional<BackgroundJob> job = Optional.ofNullable(jobs.remove(number)).filter(BackgroundJob::isRunning);
+        job.ifPresent(BackgroundJob::stop);
+        return job.isPresent();
+    }
+
+    public synchronized void stopAll() {
+        jobs.values().forEach(BackgroundJob::stop);
+        jobs.clear();
+    }
+
+    /** After a piped script, the jobs first get time to print what its last lines have produced. */
+    @Override
+    public void close() {
+        try {
+            if (!screen.isAttended() && !running().isEmpty()) {
+                Eventually.holds(WAIT_AFTER_SCRIPT, () -> running().isEmpty());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            stopAll();
+        }
+    }
+}

@@ -1,0 +1,355 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.agent.protocol.CommandType;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.agent.protocol.Wire;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Nearest;
+import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.ClassDataArchive;
+import quorumbook.repl.engine.jvm.JvmExit;
+import quorumbook.repl.engine.jvm.JvmExitedException;
+import quorumbook.repl.engine.jvm.JvmListener;
+import quorumbook.repl.engine.launch.JvmLauncher;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.KillReason;
+import quorumbook.repl.engine.tools.LabAddresses;
+import quorumbook.repl.input.ShellCommand;
+import quorumbook.repl.input.ShellWords;
+
+/**
+ * Kafka's command-line tools by their own names and flags, run in one JVM that stays warm, with the brokers' addresses
+ * filled in. A tool's exit ends the tool and nothing else. One at a time; {@link #interrupt} from any thread.
+ */
+public final class KafkaTools implements AutoCloseable {
+    private static final int HEAP_MEGABYTES = 256;
+    private static final long GRACE_MILLIS = 4000;
+    private static final int INTERRUPTED = 130;
+    private static final int NOT_FOUND = 127;
+
+    private final Supplier<JvmSpec> spec;
+    private final WarmTools warm;
+    private final Output output;
+    private final ScheduledExecutorService clock = DaemonThreads.scheduler("kafka-tools-clock", 1);
+    private volatile String brokers = "";
+    private volatile ToolInput input = ToolInput.given(List.of());
+    private volatile ToolErrors errors = new ToolErrors("");
+    private volatile Optional<KafkaTool> current = Optional.empty();
+    private volatile boolean running;
+    private volatile boolean stopped;
+    private volatile boolean enough;
+    private volatile Optional<ToolsJvm> jvm = Optional.empty();
+    /** Whether something of a tool that has returned may still run in the JVM, and write to another's cluster. */
+    private volatile boolean leftovers;
+
+    private KafkaTools(Supplier<JvmSpec> spec, WarmTools warm, Output output) {
+        this.spec = spec;
+        this.warm = warm;
+        this.output = output;
+    }
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param classPath the jars of Kafka's server line-up, which has the tools
+     */
+    public static KafkaTools open(List<Path> classPath, Output output) {
+        return open(() -> classPath, Optional.empty(), WarmTools.none(), output);
+    }
+
+    /**
+     * As above, with a class-data archive, used if it is there.
+     *
+     * @param classPath looked up when the first tool is run: most exercises need none
+     * @param archive made from the same class path
+     * @param warm has the JVM of whoever used the tools last, and gets it back
+     */
+    public static KafkaTools open(
+            Supplier<List<Path>> classPath, Optional<Path> archive, WarmTools warm, Output output) {
+        return new KafkaTools(() -> spec(classPath.get(), archive), warm, output);
+    }
+
+    /** As above, with the tools' JVM started there: files and addresses that a stranger names are then that place's own. */
+    public static KafkaTools open(Supplier<List<Path>> classPath, JvmLauncher launcher, Output output) {
+        return new KafkaTools(() -> spec(classPath.get(), Optional.empty()).on(launcher), WarmTools.none(), output);
+    }
+
+    /** Makes that archive and tells whether it is there; for a thread that has a few seconds. */
+    public static boolean rehearse(List<Path> classPath, Path archive) throws IOException {
+        Path impatience = Files.createTempFile("quorumbook-tools", ".properties");
+        try {
+            Files.writeString(impatience, "default.api.timeout.ms=1000\nrequest.timeout.ms=500\n");
+            List<byte[]> commands = Stream.of(
+                            // Reaches nobody, and needs almost all that a tool needs.
+                            "kafka-topics --list --bootstrap-server 127.0.0.1:1 --command-config " + impatience,
+                            "kafka-console-producer --help",
+                            "kafka-console-consumer --help")
+                    .map(ShellWords::of)
+                    .map(words -> command(KafkaTool.named(words.get(0)).orElseThrow(), words.subList(1, words.size())))
+                    .toList();
+            return ClassDataArchive.write(spec(classPath, Optional.empty()), archive, commands);
+        } finally {
+            Files.delete(impatience);
+        }
+    }
+
+    private static JvmSpec spec(List<Path> classPath, Optional<Path> archive) {
+        List<String> options = List.of(
+                "-Dlog4j2.configurationFile=classpath:quorumbook/agent/tools-log4j2.properties",
+                "-Dlog4j2.disableJmx=true");
+        return new JvmSpec(JvmSpec.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
+    }
+
+    /** The same tools in another JVM, so that one of them can run beside these. */
+    public KafkaTools inAnotherJvm(Output other) {
+        return new KafkaTools(spec, WarmTools.none(), other);
+    }
+
+    /** The brokers that tools are pointed at from now on; empty where there are none. */
+    public void connect(String bootstrapServers) {
+        brokers = bootstrapServers;
+    }
+
+    /** Starts the tools' JVM so that the first tool need not wait for it. */
+    public void warmUp() {
+        ready();
+    }
+
+    /** The names of the tools, sorted. */
+    public List<String> names() {
+        return KafkaTool.names();
+    }
+
+    /** The options that a tool takes, as far as they are known. */
+    public List<String> options(String tool) {
+        return KafkaOptions.of(tool);
+    }
+
+    /** Runs a line that begins with a tool's name, with what it reads if that is typed below; returns its exit status. */
+    public int run(String line) throws InterruptedException {
+        return run(ShellCommand.of(line));
+    }
+
+    /** The same for a line that is already taken apart. */
+    public int run(ShellCommand command) throws InterruptedException {
+        // A shell would take the backslashes of bin\windows\kafka-topics.bat for escapes.
+        List<String> words = ShellWords.of(command.words().strip().replaceFirst("^\\S*\\\\(?=kafka-)", ""));
+        Optional<KafkaTool> tool = words.isEmpty() ? Optional.empty() : KafkaTool.named(words.get(0));
+        boolean prompts = tool.filter(each -> each.name().equals("kafka-console-producer"))
+                .isPresent();
+        input = command.input()
+                .map(ToolInput::given)
+                .orElseGet(() -> ToolInput.asked(() -> output.line(prompts ? ">" : "")));
+        Optional<String> successor = KafkaSuccessors.ofCommand(words);
+        if (successor.isPresent()) {
+            output.err(quorumbook.labs.kit.Message.of("{0}\n", successor.get()));
+            return 1;
+        }
+        if (tool.isEmpty()) {
+            return unknown(words.isEmpty() ? "" : words.get(0));
+        }
+        List<String> typed = words.subList(1, words.size());
+        List<String> notes = new ArrayList<>();
+        List<String> given = LabAddresses.inKafkaArguments(typed, brokers, notes::add);
+        if (brokers.isEmpty() && (tool.get().lacksAddress(given) || !given.equals(typed))) {
+            output.err("This cluster has no Kafka.\n");
+            return 1;
+        }
+        notes.forEach(note -> output.err(Texts.of("{0}\n", note)));
+        List<String> all = tool.get().addressed(given, brokers);
+        List<String> arguments = output.isAttended() ? all : tool.get().endingByItself(all);
+        errors = new ToolErrors(tool.get().name());
+        if (typed.isEmpty() || typed.stream().anyMatch(word -> word.matches("--?h(?:elp)?"))) {
+            errors.showOptions();
+        }
+        current = tool;
+        stopped = false;
+        enough = false;
+        running = true;
+        if (!tool.get().closesItsClient()) {
+            leftovers = true;
+        }
+        try {
+            int status = run(tool.get(), arguments);
+            return enough ? 0 : status;
+        } finally {
+            running = false;
+            complain(errors.end());
+            if (stopped) {
+                // A stopped tool may leave its client running, which would go on sending and logging.
+                jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.STOP_INCOMPLETE));
+                jvm = Optional.empty();
+            }
+        }
+    }
+
+    /** Nobody wants more of the running tool's output: a consumer is stopped, and any other tool finishes its work. */
+    public void outputIsEnough() {
+        if (current.filter(KafkaTool::isConsumer).isPresent()) {
+            enough = true;
+            interrupt();
+        }
+    }
+
+    /** The lines that somebody typed to the last tool while it ran. */
+    public List<String> typed() {
+        return List.copyOf(input.typed());
+    }
+
+    /** The same, and they are forgotten: the next command line may be refused before it has a tool. */
+    public List<String> takeTyped() {
+        List<String> lines = typed();
+        input = ToolInput.given(List.of());
+        return lines;
+    }
+
+    /** Does to the running tool what Ctrl-C does in a shell, and ends its JVM if that is not enough. Does not wait. */
+    public boolean interrupt() {
+        Optional<ChildJvm> child = jvm.map(ToolsJvm::jvm);
+        if (!running || child.isEmpty()) {
+            return false;
+        }
+        leftovers = true;
+        stopped = true;
+        child.get().stop();
+        ScheduledFuture<?> unused =
+                clock.schedule(() -> killIfRunning(child.get()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        return true;
+    }
+
+    @Override
+    public synchronized void close() {
+        clock.shutdownNow();
+        if (running) {
+            leftovers = true;
+            jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.CLOSED));
+        }
+        if (leftovers) {
+            jvm.map(ToolsJvm::jvm).ifPresent(ChildJvm::close);
+        } else {
+            jvm.ifPresent(warm::giveBack);
+        }
+        jvm = Optional.empty();
+    }
+
+    private int run(KafkaTool tool, List<String> arguments) {
+        try (DataInputStream in = Payload.open(reaching().command(command(tool, arguments)))) {
+            if (ReplyType.read(in) == ReplyType.EXIT) {
+                return in.readInt();
+            }
+            output.err(Texts.of("{0} could not be run: {1}\n", tool.name(), Wire.readText(in)));
+            return 1;
+        } catch (JvmExitedException e) {
+            return ended(tool, e.ending());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void complain(String lines) {
+        if (!lines.isEmpty()) {
+            output.err(lines);
+        }
+    }
+
+    private ChildJvm reaching() throws JvmExitedException {
+        ChildJvm child = ready();
+        child.allowAddresses(
+                Arrays.stream(brokers.split(","))
+                        .filter(address -> !address.isEmpty())
+                        .collect(Collectors.toUnmodifiableSet()),
+                Set.of());
+        return child;
+    }
+
+    private static byte[] command(KafkaTool tool, List<String> arguments) {
+        return Payload.of(CommandType.RUN, out -> {
+            Wire.writeText(out, tool.mainClass());
+            Wire.writeList(out, arguments, Wire::writeText);
+        });
+    }
+
+    private int ended(KafkaTool tool, JvmExit ending) {
+        if (ending.orderly()) {
+            return ending.status();
+        }
+        if (ending.killed()) {
+            output.err(Texts.of("{0} was ended.\n", tool.name()));
+            return INTERRUPTED;
+        }
+        output.err(Texts.of("The JVM of {0} {1}. The next tool gets a new one.\n", tool.name(), ending.inWords()));
+        return 1;
+    }
+
+    private synchronized ChildJvm ready() {
+        if (jvm.filter(each -> each.jvm().isAlive()).isEmpty()) {
+            ToolListener listener = new ToolListener();
+            jvm = Optional.of(warm.take()
+                    .map(each -> each.heardBy(listener))
+                    .orElseGet(() -> ToolsJvm.start(spec.get(), listener)));
+        }
+        return jvm.orElseThrow().jvm();
+    }
+
+    private void killIfRunning(ChildJvm child) {
+        if (running && stopped) {
+            child.kill(KillReason.STOP_INCOMPLETE);
+        }
+    }
+
+    private int unknown(String name) {
+        List<String> nearest = Nearest.of(name, names());
+        output.err(Texts.of(
+                "{0} is not one of Kafka's tools here. {1}\n",
+                name,
+                nearest.isEmpty()
+                        ? Texts.of("There are {0}", String.join(", ", names()))
+                        : Texts.of("Did you mean {0}?", String.join(", ", nearest))));
+        return NOT_FOUND;
+    }
+
+    private final class ToolListener implements JvmListener {
+        @Override
+        public void out(String text) {
+            if (running) {
+                output.out(text);
+            }
+        }
+
+        @Override
+        public void err(String text) {
+            if (running) {
+                complain(errors.of(text));
+            }
+        }
+
+        @Override
+        public Optional<String> line() {
+            return input.next().get();
+        }
+
+        @Override
+        public void event(String sentence) {
+            output.event(sentence);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.Nearest;
+
+/** What one run of a tool says on standard error, in sentences: Kafka's tools print a stack trace for a typing mistake. */
+final class ToolErrors {
+    private static final Pattern FRAME = Pattern.compile("\t(at |\\.\\.\\. \\d+ more).*");
+    /** What a trace begins with: exceptions, each in the message of the one before. */
+    private static final Pattern THROWN = Pattern.compile(
+            "(?:Exception in thread \"[^\"]*\" |Caused by: )?" + "(?:(?:[a-z]\\w*\\.)+([A-Z][\\w$]*)(?:: |$))+(.*)");
+
+    private static final Pattern UNKNOWN_OPTION = Pattern.compile("(?:.*: )?(\\S+) is not a recognized option");
+
+    private static final Pattern OPTION_TABLE = Pattern.compile("Option(?: \\(.*\\))? +Description\\s*");
+
+    private final String tool;
+    // Guarded by this.
+    private String begun = "";
+    private String said = "";
+    private boolean inTrace;
+    private boolean over;
+    private boolean showsOptions;
+
+    ToolErrors(String tool) {
+        this.tool = tool;
+    }
+
+    /** The learner has asked for the table of options, which otherwise pushes an error off the screen. */
+    synchronized void showOptions() {
+        showsOptions = true;
+    }
+
+    /** What is to be shown of the lines that the text completes. */
+    synchronized String of(String text) {
+        StringBuilder shown = new StringBuilder();
+        String rest = begun + text;
+        for (int end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n')) {
+            shown.append(line(rest.substring(0, end)));
+            rest = rest.substring(end + 1);
+        }
+        begun = rest;
+        return shown.toString();
+    }
+
+    /** The last line, if the tool has not ended it. */
+    synchronized String end() {
+        return begun.isEmpty() ? "" : of("\n");
+    }
+
+    private String line(String line) {
+        Matcher unknown = UNKNOWN_OPTION.matcher(line);
+        if (over || FRAME.matcher(line).matches() || inTrace && line.isBlank()) {
+            return "";
+        }
+        if (unknown.matches()) {
+            // What follows is a trace, or a hundred lines of help that push this one off the screen.
+            over = true;
+            return Message.of(
+                    "{0} is not a recognized option. {1}\n", unknown.group(1), meant("--" + unknown.group(1)));
+        }
+        if (!showsOptions && OPTION_TABLE.matcher(line).matches()) {
+            over = true;
+            return say(Message.of("{0} --help lists the options.", tool));
+        }
+        Matcher thrown = THROWN.matcher(line);
+        inTrace = thrown.matches();
+        return inTrace ? exception(thrown.group(1), thrown.group(2)) : say(line);
+    }
+
+    private String exception(String name, String message) {
+        if (message.isEmpty()) {
+            return say(name);
+        }
+        return said.contains(message) ? "" : say(name + ": " + message);
+    }
+
+    private String say(String sentence) {
+        said = sentence;
+        return Message.of("{0}\n", sentence);
+    }
+
+    private String meant(String option) {
+        Optional<String> successor = KafkaSuccessors.ofOption(option);
+        if (successor.isPresent()) {
+            return successor.get();
+        }
+        List<String> nearest = Nearest.of(option, KafkaOptions.of(tool));
+        return nearest.isEmpty()
+                ? Message.of("{0} --help lists them.", tool)
+                : Message.of("Did you mean {0}?", nearest.get(0));
+    }
+}

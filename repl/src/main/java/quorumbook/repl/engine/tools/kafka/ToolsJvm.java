@@ -1,0 +1,60 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.jvm.ChildJvm;
+import quorumbook.repl.engine.jvm.JvmListener;
+import quorumbook.repl.engine.launch.JvmSpec;
+import quorumbook.repl.engine.launch.LifecycleLog;
+
+/** A JVM for Kafka's tools, and whoever speaks to it now: it may outlive them. */
+final class ToolsJvm implements JvmListener {
+    private volatile JvmListener listener;
+    private volatile Optional<ChildJvm> started = Optional.empty();
+
+    private ToolsJvm(JvmListener listener) {
+        this.listener = listener;
+    }
+
+    static ToolsJvm start(JvmSpec spec, JvmListener listener) {
+        ToolsJvm made = new ToolsJvm(listener);
+        try {
+            made.started = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.TOOLS, made));
+            return made;
+        } catch (IOException e) {
+            throw new UncheckedIOException(Texts.of("cannot start the JVM of Kafka's tools: {0}", e.getMessage()), e);
+        }
+    }
+
+    /** From now on that one hears what it says. */
+    ToolsJvm heardBy(JvmListener next) {
+        listener = next;
+        return this;
+    }
+
+    ChildJvm jvm() {
+        return started.orElseThrow();
+    }
+
+    @Override
+    public void out(String text) {
+        listener.out(text);
+    }
+
+    @Override
+    public void err(String text) {
+        listener.err(text);
+    }
+
+    @Override
+    public Optional<String> line() {
+        return listener.line();
+    }
+
+    @Override
+    public void event(String sentence) {
+        listener.event(sentence);
+    }
+}

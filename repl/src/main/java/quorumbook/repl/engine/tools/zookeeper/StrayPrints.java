@@ -1,0 +1,89 @@
+package quorumbook.repl.engine.tools.zookeeper;
+
+import java.io.PrintStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Captures what one thread prints to {@code System.out} and {@code System.err}. ZooKeeper's {@code AclParser} and quota commands
+ * print there and ignore the streams that they are given, so a learner's text would reach the terminal of whoever grades it.
+ */
+final class StrayPrints implements AutoCloseable {
+    private static final ThreadLocal<StrayPrints> CAPTURED = new ThreadLocal<>();
+
+    private final StringBuilder captured = new StringBuilder();
+    private final Consumer<String> receiver;
+    private boolean includesPrint;
+
+    private StrayPrints(Consumer<String> receiver) {
+        this.receiver = receiver;
+    }
+
+    /** Captures on this thread until closed, and then passes the lines on. */
+    static StrayPrints to(Consumer<String> receiver) {
+        install();
+        StrayPrints prints = new StrayPrints(receiver);
+        CAPTURED.set(prints);
+        return prints;
+    }
+
+    /** Captures {@code print} too, so the thread must not write to the screen meanwhile. */
+    static StrayPrints allTo(Consumer<String> receiver) {
+        StrayPrints prints = to(receiver);
+        prints.includesPrint = true;
+        return prints;
+    }
+
+    /** The streams are never put back, because other grading jobs may be using them. */
+    private static synchronized void install() {
+        if (!(System.out instanceof Capturing)) {
+            System.setOut(new Capturing(System.out));
+        }
+        if (!(System.err instanceof Capturing)) {
+            System.setErr(new Capturing(System.err));
+        }
+    }
+
+    @Override
+    public void close() {
+        CAPTURED.remove();
+        if (!captured.isEmpty()) {
+            receiver.accept(captured.toString());
+        }
+    }
+
+    /** Those classes only call {@code println}. A screen calls {@code print}, which only {@link #allTo} captures. */
+    private static final class Capturing extends PrintStream {
+        private final PrintStream real;
+
+        Capturing(PrintStream real) {
+            super(real, true);
+            this.real = real;
+        }
+
+        @Override
+        public void print(@Nullable String text) {
+            StrayPrints prints = CAPTURED.get();
+            if (prints != null && prints.includesPrint) {
+                prints.captured.append(text);
+            } else {
+                real.print(text);
+            }
+        }
+
+        @Override
+        public void println(@Nullable String line) {
+            StrayPrints prints = CAPTURED.get();
+            if (prints == null) {
+                real.println(line);
+            } else {
+                prints.captured.append(line).append('\n');
+            }
+        }
+
+        @Override
+        public void println(@Nullable Object line) {
+            println(String.valueOf(line));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package quorumbook.repl.engine.tools.zookeeper;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.tools.LabAddresses;
+
+/** Brings a {@code zk} command from an older tutorial up to date, and points out the words that zkCli drops silently. */
+final class ZkDialect {
+    private static final Map<String, List<String>> RENAMED =
+            Map.of("rmr", List.of("deleteall"), "ls2", List.of("ls", "-s"));
+
+    private ZkDialect() {}
+
+    /** @param tell gets a sentence for each thing that was changed */
+    static List<String> translate(List<String> typed, String ensemble, Consumer<String> tell) {
+        List<String> words = new ArrayList<>(typed);
+        if (words.size() > 1 && List.of("connect", "-server").contains(words.get(0))) {
+            words.set(1, LabAddresses.inConnectString(typed.get(1), ensemble));
+            if (!words.get(1).equals(typed.get(1))) {
+                tell.accept(Texts.of("In this lab, {0} stands for {1}.", typed.get(1), words.get(1)));
+            }
+        }
+        int command = words.size() > 2 && words.get(0).equals("-server") ? 2 : 0;
+        List<String> renamed = RENAMED.get(words.get(command));
+        if (renamed != null) {
+            tell.accept(Texts.of("{0} is called {1} now.", words.remove(command), String.join(" ", renamed)));
+            words.addAll(command, renamed);
+        }
+        return words;
+    }
+
+    /** What to do in place of a command that a shell or another data store has. Spelling would suggest the wrong one. */
+    static Optional<String> insteadOf(String command) {
+        return Optional.ofNullable(
+                switch (command.toLowerCase(Locale.ROOT)) {
+                    case "rm", "rmdir", "del", "remove", "unlink", "erase", "drop" ->
+                        Texts.of("Use zk delete, or zk deleteall for a znode with children.");
+                    case "mkdir", "md", "mk", "make", "touch", "add", "new", "insert" -> use("create");
+                    case "cat", "read", "show", "print", "less", "more", "head", "tail", "type" -> use("get");
+                    case "put", "write", "update", "edit", "echo", "vi", "vim", "nano" -> use("set");
+                    case "list", "dir", "ll", "children", "getchildren" -> use("ls");
+                    case "tree", "find" -> use("ls -R");
+                    case "exists", "info" -> use("stat");
+                    case "watch" -> use("get -w");
+                    case "chmod", "chown" -> use("setAcl");
+                    case "exit", "logout" -> Texts.of("Type /exit to leave.");
+                    case "cd", "pwd" -> Texts.of("There is no current znode. Write every path from the root /.");
+                    case "mv", "move", "rename", "cp", "copy" ->
+                        Texts.of("ZooKeeper cannot move or copy a znode. Use zk get, zk create and zk delete.");
+                    default -> null;
+                });
+    }
+
+    private static String use(String command) {
+        return Texts.of("Use zk {0}.", command);
+    }
+
+    /** A sentence if the command has more words after its value, and these are probably not meant as zkCli takes them. */
+    static Optional<String> surplusWords(List<String> words) {
+        List<String> operands = new ArrayList<>();
+        for (int at = 1; at < words.size(); at++) {
+            if (words.get(at).matches("-[tv]")) {
+                at++;
+            } else if (!words.get(at).matches("-[a-zA-Z]+")) {
+                operands.add(words.get(at));
+            }
+        }
+        if (operands.size() < 3 || !List.of("create", "set").contains(words.get(0))) {
+            return Optional.empty();
+        }
+        boolean isSet = words.get(0).equals("set");
+        if (isSet && operands.size() == 3 && operands.get(2).matches("-?\\d+")) {
+            return Optional.of(Texts.of(
+                    "set ignores the {0} at the end. A version needs -v: zk set -v {1} {2} {3}",
+                    operands.get(2), operands.get(2), operands.get(0), operands.get(1)));
+        }
+        return !isSet && operands.size() == 3 && operands.get(2).matches(".*:.*:.*")
+                ? Optional.empty()
+                : Optional.of(Texts.of(
+                        "A value with spaces needs quotes: \"{0}\"",
+                        String.join(" ", operands.subList(1, operands.size()))));
+    }
+}

@@ -1,0 +1,167 @@
+package quorumbook.repl.engine.tools.zookeeper;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.proto.RequestHeader;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.io.DaemonThreads;
+
+/** The session behind the {@code zk} command: as zkCli's, it lives on between commands, and ephemeral znodes with it. */
+final class ZkSession implements AutoCloseable {
+    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
+
+    private final CountDownLatch connected = new CountDownLatch(1);
+    private final String addresses;
+    private final Consumer<WatchedEvent> events;
+    private final Client client;
+    private volatile boolean closed;
+
+    private ZkSession(String addresses, Consumer<WatchedEvent> events) throws IOException {
+        this.addresses = addresses;
+        this.events = events;
+        ZKClientConfig configuration = new ZKClientConfig();
+        // A server that is paused in the middle of a request must not hold the prompt for ever.
+        configuration.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Integer.toString(TIMEOUT_MILLIS));
+        // The lab's servers know no accounts; the client would look up the name of their address for each session.
+        configuration.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+        this.client = new Client(addresses, this::happened, configuration);
+    }
+
+    /** Begins to connect; does not wait. */
+    static ZkSession open(String addresses, Consumer<WatchedEvent> events) throws IOException {
+        return new ZkSession(addresses, events);
+    }
+
+    String addresses() {
+        return addresses;
+    }
+
+    ZooKeeper client() {
+        return client;
+    }
+
+    boolean isAlive() {
+        return !closed && client.getState().isAlive();
+    }
+
+    boolean isConnected() {
+        return isAlive() && client.getState().isConnected();
+    }
+
+    /** Tells whether a server gave this session an id within that time. */
+    boolean awaitConnected(Duration longest) throws InterruptedException {
+        return connected.await(longest.toMillis(), TimeUnit.MILLISECONDS) && isAlive();
+    }
+
+    /**
+     * Tells whether a server answered a request within that time: a session that was connected to a server which has ended
+     * finds itself another one first. Once the session is over there is nothing to wait for.
+     */
+    boolean awaitServed(Duration longest) throws InterruptedException {
+        return Eventually.holds(longest, () -> !isAlive() || isServed());
+    }
+
+    private boolean isServed() throws InterruptedException {
+        CountDownLatch answered = new CountDownLatch(1);
+        AtomicBoolean lost = new AtomicBoolean(true);
+        client.exists(
+                "/",
+                false,
+                (code, path, context, stat) -> {
+                    lost.set(code == KeeperException.Code.CONNECTIONLOSS.intValue()
+                            || code == KeeperException.Code.REQUESTTIMEOUT.intValue());
+                    answered.countDown();
+                },
+                null);
+        return answered.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS) && !lost.get();
+    }
+
+    OptionalLong id() {
+        long id = client.getSessionId();
+        return isAlive() && id != 0 ? OptionalLong.of(id) : OptionalLong.empty();
+    }
+
+    /**
+     * Ends the session, its ephemeral znodes at once, and tells whether a server has said so within that time. If none has,
+     * both may live on until the session's timeout.
+     */
+    boolean end(Duration longest) throws InterruptedException {
+        closed = true;
+        CompletableFuture<Boolean> said = new CompletableFuture<>();
+        // Afterwards the client tidies up for a tenth of a second, which nobody needs to wait for.
+        Thread closing = DaemonThreads.start("zk-session-closing", () -> closeClient(said));
+        try {
+            return said.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            closing.interrupt();
+            return false;
+        }
+    }
+
+    /** As {@link #end}, for whoever leaves: waits for a second at most. */
+    @Override
+    public void close() {
+        try {
+            end(LONGEST_CLOSE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void closeClient(CompletableFuture<Boolean> said) {
+        try {
+            said.complete(client.endSession());
+        } catch (InterruptedException e) {
+            // Nobody waits any more; what the client has open is closed all the same.
+            said.complete(false);
+        }
+        try {
+            client.close((int) LONGEST_CLOSE.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The client's own way to close does not tell whether a server has heard of it. */
+    private static final class Client extends ZooKeeperAdmin {
+        // reconfig needs the admin client, as in zkCli.
+        Client(String addresses, Watcher watcher, ZKClientConfig configuration) throws IOException {
+            super(addresses, TIMEOUT_MILLIS, watcher, false, configuration);
+        }
+
+        boolean endSession() throws InterruptedException {
+            RequestHeader request = new RequestHeader();
+            request.setType(ZooDefs.OpCode.closeSession);
+            int error = cnxn.submitRequest(request, null, null, null).getErr();
+            return error == KeeperException.Code.OK.intValue()
+                    || error == KeeperException.Code.SESSIONEXPIRED.intValue();
+        }
+    }
+
+    private void happened(WatchedEvent event) {
+        boolean first = connected.getCount() > 0;
+        if (event.getState() == Watcher.Event.KeeperState.SyncConnected) {
+            connected.countDown();
+        }
+        boolean ofSession = event.getType() == Watcher.Event.EventType.None;
+        if (!closed && !(ofSession && first)) {
+            events.accept(event);
+        }
+    }
+}

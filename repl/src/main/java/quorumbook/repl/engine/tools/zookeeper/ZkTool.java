@@ -1,0 +1,385 @@
+package quorumbook.repl.engine.tools.zookeeper;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.cli.CliCommand;
+import org.apache.zookeeper.cli.CliException;
+import quorumbook.labs.Bench;
+import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Nearest;
+import quorumbook.repl.engine.Output;
+
+/**
+ * ZooKeeper's shell at the prompt: zkCli's own commands with their own output, run in this JVM on a session that is opened
+ * by the first of them. One command at a time; looking ({@link #session}, {@link #children}) from any thread.
+ */
+public final class ZkTool implements AutoCloseable {
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    private static final long COMPLETION_MILLIS = 400;
+    private static final int SHOWN_HISTORY = 10;
+    private static final int FAILED = 1;
+    private static final String NO_ZOOKEEPER = "This cluster has no ZooKeeper.";
+    /** What a command comes to if no server of the lab's answered it. */
+    public static final int UNANSWERED = 2;
+
+    private final Output output;
+    private final List<String> history = new ArrayList<>();
+    private volatile String addresses = "";
+    private volatile String sessionAddresses = "";
+    private volatile Optional<ZkSession> session = Optional.empty();
+    private volatile boolean printsWatches = true;
+    private volatile boolean confined;
+    private volatile Optional<ZkReconfig> reconfig = Optional.empty();
+
+    /** Loads a hundred classes, which the way to the first prompt does without. */
+    private static final class Known {
+        static final ZkCommands COMMANDS = new ZkCommands();
+    }
+
+    private ZkTool(Output output) {
+        this.output = output;
+    }
+
+    /** Not connected to anything yet. */
+    public static ZkTool open(Output output) {
+        return new ZkTool(output);
+    }
+
+    /** From now on nothing but the lab's own servers is spoken to, and no file of this machine is read. */
+    public ZkTool confined() {
+        confined = true;
+        return this;
+    }
+
+    /** From now on commands go to this ensemble; a session with another ends. Does not wait for a server. */
+    public void connect(String connectString) {
+        if (!connectString.equals(addresses)) {
+            disconnect();
+            addresses = connectString;
+        }
+        sessionAddresses = connectString;
+    }
+
+    /** The same for the ensemble of an attempt, which {@code reconfig} may change if the exercise allows it. */
+    public void connect(Bench bench) {
+        connect(bench.cluster().connectString());
+        reconfig = bench.cluster().spec().isReconfigurable() ? Optional.of(new ZkReconfig(bench)) : Optional.empty();
+    }
+
+    /** Until the next {@link #connect}, a command that needs a new session opens it on this server of the ensemble. */
+    public void useOnly(String address) {
+        disconnect();
+        sessionAddresses = address;
+    }
+
+    /** Ends the session. */
+    public void disconnect() {
+        leave().ifPresent(ZkSession::close);
+    }
+
+    private synchronized Optional<ZkSession> leave() {
+        Optional<ZkSession> left = session;
+        session = Optional.empty();
+        return left;
+    }
+
+    /** The session of the {@code zk} command, if one is open. */
+    public OptionalLong session() {
+        return session.map(ZkSession::id).orElse(OptionalLong.empty());
+    }
+
+    /** The names of all commands, sorted. */
+    public SortedSet<String> commands() {
+        SortedSet<String> names = Known.COMMANDS.names();
+        names.addAll(FourLetterCommand.WORDS);
+        names.addAll(FourLetterCommand.PROMPT_ONLY);
+        return names;
+    }
+
+    /** Whether a submission must not run this line, which is given as to {@link #run}. */
+    public static boolean isPromptOnly(String line) {
+        return Words.ofZk(line).stream().limit(1).anyMatch(FourLetterCommand.PROMPT_ONLY::contains);
+    }
+
+    /** The flags that a command takes. */
+    public List<String> flags(String command) {
+        return Known.COMMANDS.flags(command);
+    }
+
+    /** The children of a znode, or none if the ensemble does not say within 0.4 s. */
+    public List<String> children(String path) {
+        if (addresses.isEmpty()) {
+            return List.of();
+        }
+        CompletableFuture<List<String>> found = new CompletableFuture<>();
+        try {
+            ChildrenCallback taken = (status, of, context, children) ->
+                    found.complete(Optional.ofNullable(children).orElse(List.of()));
+            living().client().getChildren(path, false, taken, path);
+            return found.get(COMPLETION_MILLIS, TimeUnit.MILLISECONDS).stream()
+                    .sorted()
+                    .toList();
+        } catch (IOException | IllegalArgumentException | ExecutionException | TimeoutException e) {
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
+    }
+
+    /**
+     * Runs one line as zkCli would, without the word {@code zk}, and returns 0 if it succeeded. zkCli itself returns 0 for
+     * many failures; here a complaint on standard error counts as one, and {@link #UNANSWERED} is another.
+     *
+     * @throws InterruptedException if the thread is interrupted, which is how a command is stopped
+     */
+    public int run(String line) throws InterruptedException {
+        List<String> typed = Words.ofZk(line);
+        if (typed.isEmpty()) {
+            output.err(Known.COMMANDS.usage());
+            return FAILED;
+        }
+        boolean isFourLetterWord = FourLetterCommand.isOne(typed) && !(confined && isPromptOnly(line));
+        if (addresses.isEmpty()
+                && (isFourLetterWord || List.of("connect", "-server").contains(typed.get(0)))) {
+            return failed(NO_ZOOKEEPER);
+        }
+        if (isFourLetterWord) {
+            return FourLetterCommand.run(typed, addresses, output) ? 0 : FAILED;
+        }
+        return run(line, ZkDialect.translate(typed, addresses, sentence -> output.err(Texts.of("{0}\n", sentence))));
+    }
+
+    private int run(String line, List<String> words) throws InterruptedException {
+        List<String> command =
+                words.get(0).equals("-server") && words.size() > 2 ? words.subList(2, words.size()) : words;
+        if (reconfig.isEmpty() || !command.get(0).equals("reconfig")) {
+            return runAsTyped(line, words);
+        }
+        history.add(line.strip());
+        CliCommand cli = Known.COMMANDS.ofServers("reconfig").orElseThrow();
+        return reconfig.get().run(command, (translated, own) -> {
+            if (!own.awaitConnected(LONGEST_WAIT)) {
+                throw new Trouble("The leader has not answered. That is not your fault; try it again.");
+            }
+            return execute(cli, translated, own);
+        });
+    }
+
+    private int runAsTyped(String line, List<String> words) throws InterruptedException {
+        Optional<String> refusal = confined ? Confinement.refusal(words, addresses) : Optional.empty();
+        if (refusal.isPresent()) {
+            return failed(refusal.get());
+        }
+        if (words.get(0).equals("-server") && words.size() > 2) {
+            return runElsewhere(words.get(1), words.subList(2, words.size()));
+        }
+        if (!words.get(0).equals("redo")) {
+            history.add(line.strip());
+        }
+        return Known.COMMANDS.isOfTheShell(words.get(0)) ? ofTheShell(words) : ofServers(words);
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+    }
+
+    private int ofTheShell(List<String> words) throws InterruptedException {
+        return switch (words.get(0)) {
+            case "connect" -> reconnect(words);
+            case "quit" -> {
+                String id = session().stream()
+                        .mapToObj(each -> "0x" + Long.toHexString(each))
+                        .findFirst()
+                        .orElse("");
+                int status = end();
+                if (status == 0) {
+                    output.out(Texts.of(
+                            id.isEmpty()
+                                    ? "Session closed. The next zk command opens another.\n"
+                                    : "Session {0} closed. The next zk command opens another.\n",
+                            id));
+                }
+                yield status;
+            }
+            case "history" -> {
+                int first = Math.max(0, history.size() - 1 - SHOWN_HISTORY);
+                for (int i = first; i < history.size(); i++) {
+                    output.out(i + " - " + history.get(i) + "\n");
+                }
+                yield 0;
+            }
+            case "redo" -> redo(words);
+            case "printwatches" -> {
+                if (words.size() > 1) {
+                    printsWatches = words.get(1).equals("on");
+                } else {
+                    output.out("printwatches is " + (printsWatches ? "on" : "off") + "\n");
+                }
+                yield 0;
+            }
+            default -> {
+                output.out(Known.COMMANDS.usage());
+                yield 0;
+            }
+        };
+    }
+
+    private int redo(List<String> words) throws InterruptedException {
+        try {
+            String line = history.get(Integer.decode(words.get(1)));
+            output.out(line + "\n");
+            return run(line);
+        } catch (NumberFormatException | IndexOutOfBoundsException e) {
+            return failed("Command index out of range: redo takes a number that \"zk history\" shows.");
+        }
+    }
+
+    private int reconnect(List<String> words) throws InterruptedException {
+        disconnect();
+        try {
+            ZkSession opened = ZkSession.open(words.size() > 1 ? words.get(1) : addresses, this::happened);
+            session = Optional.of(opened);
+            return opened.awaitConnected(LONGEST_WAIT) ? 0 : unanswered(opened);
+        } catch (IOException | IllegalArgumentException e) {
+            return failed(Texts.of("Cannot connect: {0}", e.getMessage()));
+        }
+    }
+
+    private int ofServers(List<String> words) throws InterruptedException {
+        Optional<CliCommand> command = Known.COMMANDS.ofServers(words.get(0));
+        if (command.isEmpty()) {
+            return unknown(words.get(0));
+        }
+        if (addresses.isEmpty() && session.isEmpty()) {
+            return failed(NO_ZOOKEEPER);
+        }
+        if (session.filter(before -> !before.isAlive()).isPresent()) {
+            output.err(Texts.of("The session before has ended (closed or expired); this is a new one.\n"));
+        }
+        try {
+            ZkSession open = living();
+            boolean served = open.awaitConnected(LONGEST_WAIT) && open.awaitServed(LONGEST_WAIT);
+            return served ? execute(command.get(), words, open) : unanswered(open);
+        } catch (IOException | IllegalArgumentException e) {
+            return failed(Texts.of("Cannot connect to {0}: {1}", addresses, e.getMessage()));
+        }
+    }
+
+    /** As {@code zkCli.sh -server host:port command} does: a session for this one command. */
+    private int runElsewhere(String server, List<String> words) throws InterruptedException {
+        Optional<CliCommand> command = Known.COMMANDS.ofServers(words.get(0));
+        if (command.isEmpty()) {
+            return unknown(words.get(0));
+        }
+        try (ZkSession once = ZkSession.open(server, event -> {})) {
+            return once.awaitConnected(LONGEST_WAIT) ? execute(command.get(), words, once) : unanswered(once);
+        } catch (IOException | IllegalArgumentException e) {
+            return failed(Texts.of("Cannot connect to {0}: {1}", server, e.getMessage()));
+        }
+    }
+
+    private synchronized ZkSession living() throws IOException {
+        if (session.filter(ZkSession::isAlive).isEmpty()) {
+            session = Optional.of(ZkSession.open(sessionAddresses, this::happened));
+        }
+        return session.orElseThrow();
+    }
+
+    private int execute(CliCommand command, List<String> words, ZkSession open) throws InterruptedException {
+        Complaints complaints = new Complaints(output);
+        try (Printing out = Printing.to(output::out);
+                Printing err = Printing.to(complaints::said);
+                StrayPrints unused = StrayPrints.to(output::err)) {
+            command.setOut(out);
+            command.setErr(err);
+            command.setZk(open.client());
+            CliCommand parsed = command.parse(words.toArray(String[]::new));
+            if (words.get(0).equals("close")) {
+                // Its own exec does not say whether a server has heard of it, and waits for a tenth of a second longer.
+                return end();
+            }
+            parsed.exec();
+        } catch (CliException e) {
+            if (e.getCause() instanceof InterruptedException) {
+                throw new InterruptedException("zk " + words.get(0) + " was stopped");
+            }
+            return failed(Optional.ofNullable(e.getMessage()).orElseGet(e::toString));
+        } catch (IllegalArgumentException e) {
+            // Numbers and the like that a command took as they came; zkCli itself ends on them.
+            return failed(e.getMessage() + "\n" + command.getUsageStr().strip());
+        } finally {
+            ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(Texts.of("{0}\n", sentence)));
+        }
+        return complaints.anyMade() ? FAILED : 0;
+    }
+
+    /** Unlike {@link #disconnect}, waits until a server has said so: the next line counts on its znodes being gone. */
+    private int end() throws InterruptedException {
+        Optional<ZkSession> ending = leave();
+        if (ending.isEmpty() || ending.get().end(LONGEST_WAIT)) {
+            return 0;
+        }
+        output.err("No server has said that the session has ended. It may live on until its timeout, and its ephemeral "
+                + "znodes with it.\n");
+        return unansweredBy(ending.get());
+    }
+
+    private int unanswered(ZkSession tried) {
+        boolean isOfTheLab = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
+        output.err(Texts.of(
+                isOfTheLab
+                        ? "No server of {0} has taken the session within {1} s. A majority of the servers must run;"
+                                + " /cluster shows which do.\n"
+                        : "No server of {0} has taken the session within {1} s. That is not a server of this lab; zk"
+                                + " connect returns to the lab.\n",
+                tried.addresses(),
+                LONGEST_WAIT.toSeconds()));
+        return unansweredBy(tried);
+    }
+
+    /** Which servers to ask instead of the lab's, the learner has chosen. */
+    private int unansweredBy(ZkSession tried) {
+        return List.of(addresses, sessionAddresses).contains(tried.addresses()) ? UNANSWERED : FAILED;
+    }
+
+    private int unknown(String name) {
+        if (name.equals("multi")) {
+            return failed("zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
+        }
+        Optional<String> advice = ZkDialect.insteadOf(name);
+        if (advice.isPresent()) {
+            return failed(Texts.of("Command not found: {0}. {1}", name, advice.get()));
+        }
+        List<String> nearest = Nearest.of(name, commands());
+        String meant = nearest.isEmpty()
+                ? "\"zk help\" lists them."
+                : Texts.of("Did you mean {0}?", String.join(", ", nearest));
+        return failed(Texts.of("Command not found: {0}. {1}", name, meant));
+    }
+
+    private int failed(String sentence) {
+        output.err(Texts.of("{0}\n", sentence));
+        return FAILED;
+    }
+
+    private void happened(WatchedEvent event) {
+        if (printsWatches) {
+            output.event("WATCHER:: " + event);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package quorumbook.repl.engine.tools.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The words and traces are those of the tools of Kafka 4.3. */
+class ToolErrorsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                """
+                partition is not a recognized option
+                joptsimple.UnrecognizedOptionException: partition is not a recognized option
+                \tat joptsimple.OptionException.unrecognizedOption(OptionException.java:108)
+
+                """,
+                """
+                Exception in thread "main" joptsimple.UnrecognizedOptionException: partition is not a recognized option
+                \tat joptsimple.OptionException.unrecognizedOption(OptionException.java:108)
+                """,
+                "Error occurred: partition is not a recognized option\n",
+                "partition is not a recognized option\nOption      Description\n------      -----------\n--alter     Alter\n"
+            })
+    void anUnknownOptionIsOneSentenceWithTheNearestOne(String said) {
+        assertThat(new ToolErrors("kafka-topics").of(said))
+                .isEqualTo("partition is not a recognized option. Did you mean --partitions?\n");
+    }
+
+    @Test
+    void anOptionThatIsLikeNoneIsToBeLookedUp() {
+        assertThat(new ToolErrors("kafka-topics").of("xyzzyxyzzy is not a recognized option\n"))
+                .isEqualTo("xyzzyxyzzy is not a recognized option. kafka-topics --help lists them.\n");
+    }
+
+    @Test
+    void aTraceIsWhatItsExceptionsSayThatWasNotSaidBefore() {
+        assertThat(new ToolErrors("kafka-leader-election").of("""
+                            Cannot parse argument 'prefered' of option election-type
+                            joptsimple.OptionArgumentConversionException: Cannot parse argument 'prefered' of option election-type
+                            \tat joptsimple.AbstractOptionSpec.convertWith(AbstractOptionSpec.java:92)
+                            Caused by: joptsimple.ValueConversionException: Value [prefered] is not one of [[PREFERRED,UNCLEAN]]
+                            \tat joptsimple.util.EnumConverter.convert(EnumConverter.java:63)
+                            \t... 14 more
+
+                            next
+                            """)).isEqualTo("""
+                        Cannot parse argument 'prefered' of option election-type
+                        ValueConversionException: Value [prefered] is not one of [[PREFERRED,UNCLEAN]]
+                        next
+                        """);
+    }
+
+    @Test
+    void anExceptionIsNamedByTheInnermost() {
+        assertThat(new ToolErrors("kafka-console-producer")
+                        .of("java.util.concurrent.ExecutionException: "
+                                + "org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected\n"
+                                + "java.lang.IllegalStateException\n"))
+                .isEqualTo("NotEnoughReplicasException: Messages are rejected\nIllegalStateException\n");
+    }
+
+    @Test
+    void aLineComesOnceItIsWhole() {
+        ToolErrors errors = new ToolErrors("kafka-features");
+
+        assertThat(errors.of("one\n\nCommand line ")).isEqualTo("one\n\n");
+        assertThat(errors.of("error")).isEmpty();
+        assertThat(errors.end()).isEqualTo("Command line error\n");
+        assertThat(errors.end()).isEmpty();
+    }
+
+    @Test
+    void theTableOfOptionsIsShownOnlyOnRequest() {
+        String said = "Wrong.\nOption    Description  \n--alter   Alter\n";
+        ToolErrors help = new ToolErrors("kafka-x");
+        help.showOptions();
+
+        assertThat(help.of(said)).isEqualTo(said);
+        assertThat(new ToolErrors("kafka-x").of(said)).isEqualTo("Wrong.\nkafka-x --help lists the options.\n");
+    }
+}
