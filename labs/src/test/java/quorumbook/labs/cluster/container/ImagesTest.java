@@ -27,7 +27,8 @@ class ImagesTest {
         String manual = Files.readString(Path.of(System.getProperty("quorumbook.home"), "docs/runtimes.md"));
 
         assertThat(Images.configured(Map.of(), name -> Optional.empty()).all())
-                .allSatisfy(image -> assertThat(manual).contains("`docker pull " + image + "`"));
+                .allSatisfy(
+                        image -> assertThat(manual).contains("`docker pull " + image.replaceFirst(":.*", ":VERSION`")));
     }
 
     @Test
