@@ -167,7 +167,7 @@ public final class Reading {
         StringBuilder text = new StringBuilder(title);
         int start = from;
         for (Block block : blocks) {
-            if (block instanceof Block.Figure drawn && text.length() >= from) {
+            if (block instanceof Block.Figure drawn && (from == 0 || text.length() > from)) {
                 add(new Part.Markdown(text.substring(start)), parts);
                 add(new Part.Drawing(drawn.figure()), parts);
                 start = text.length();
