@@ -151,9 +151,8 @@ class SiteTest {
         }
     }
 
-    /** Like a missing translation, missing output does not fail the build: editing a lesson must not need servers. */
     @Test
-    void listsTheExamplesWithoutOutput() throws IOException {
+    void everyExampleHasItsOutput() {
         List<Lesson> lessons = Answers.BOOK.syllabus().lessons().stream()
                 .map(Answers.BOOK::lesson)
                 .toList();
@@ -162,10 +161,8 @@ class SiteTest {
                         .examplesWithoutOutput().stream()
                                 .map(run -> "lessons/%s.md:%d".formatted(lesson.id(), run.line())))
                 .toList();
-        Files.write(Files.createDirectories(Path.of("target")).resolve("examples-without-output.txt"), without);
 
-        int all = lessons.stream().mapToInt(lesson -> lesson.runs().size()).sum();
-        assertThat(without).as("run ./quorumbook site --record").hasSizeLessThan(all / 2);
+        assertThat(without).as("run ./quorumbook site --record").isEmpty();
     }
 
     /** What a reader of those pages sees, in both languages and without white space. */
