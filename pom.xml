@@ -342,10 +342,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
             </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-            </plugin>
         </plugins>
         <pluginManagement>
             <plugins>
@@ -405,6 +401,7 @@
                         </dependency>
                     </dependencies>
                     <configuration>
+                        <excludeGeneratedSources>true</excludeGeneratedSources>
                         <includeTestSourceDirectory>true</includeTestSourceDirectory>
                         <consoleOutput>true</consoleOutput>
                         <violationSeverity>warning</violationSeverity>
@@ -442,7 +439,7 @@
                     <executions>
                         <execution>
                             <id>sizes</id>
-                            <phase>verify</phase>
+                            <phase>test-compile</phase>
                             <goals>
                                 <goal>check</goal>
                             </goals>
@@ -763,6 +760,7 @@
         </profile>
         <profile>
             <!-- mvn -Pstrict clean test-compile: Error Prone on source and tests, NullAway on the source. Every warning fails.
+                 Checkstyle reports what is too long.
                  The checks that are off are about style, or have only reported correct code here.
                  The compiler is forked, so that no other build needs its exports. -->
             <id>strict</id>
@@ -771,6 +769,10 @@
             </properties>
             <build>
                 <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-checkstyle-plugin</artifactId>
+                    </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>

@@ -19,7 +19,7 @@ import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.io.AtomicFiles;
 
 /** A teacher's way from {@code new} to grades, in a folder outside the checkout. */
-@Tag("smoke")
+@Tag("ci")
 class CourseIT {
     @TempDir
     Path folder;

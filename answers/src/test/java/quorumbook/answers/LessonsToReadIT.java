@@ -20,7 +20,7 @@ import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Lessons without an exercise have no answers, so no proof runs what they show. */
-@Tag("smoke")
+@Tag("ci")
 class LessonsToReadIT {
     private static final Book BOOK = Book.in(Answers.HOME);
 

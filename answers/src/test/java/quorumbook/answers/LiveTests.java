@@ -16,13 +16,16 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.Recordings;
 
-/** Finds everything that runs on real servers and that {@code mvn verify} leaves out, with its estimated time. */
+/** Finds everything that runs on real servers and that CI does not run every time, with its estimated time. */
 final class LiveTests {
     private static final Path SECONDS = Answers.FOLDER.resolve("src/test/resources/live-test-seconds.properties");
     private static final List<String> MODULES = List.of("lessons", "labs", "repl", "answers");
 
     /** These classes are told what to run, and their parts are listed one by one. */
     private static final Set<String> LISTED_IN_PARTS = Set.of("ProofIT", "AttackIT", "SandboxIT");
+
+    /** CI runs a class with one of these tags in a step of its own. */
+    private static final Set<String> ALWAYS_RUN = Set.of("@Tag(\"smoke\")", "@Tag(\"ci\")");
 
     /** Answers run in two jobs. The estimates must not depend on the machine, or a choice could not be repeated. */
     private static final int JOBS = 2;
@@ -87,8 +90,8 @@ final class LiveTests {
                 for (Path source : files.filter(file -> file.toString().endsWith("IT.java"))
                         .sorted()
                         .toList()) {
-                    boolean isSmoke = Files.readAllLines(source).contains("@Tag(\"smoke\")");
-                    if (!isSmoke && !LISTED_IN_PARTS.contains(className(source))) {
+                    boolean runsAlways = Files.readAllLines(source).stream().anyMatch(ALWAYS_RUN::contains);
+                    if (!runsAlways && !LISTED_IN_PARTS.contains(className(source))) {
                         tests.add(source);
                     }
                 }

@@ -16,7 +16,7 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.Main;
 
 /** {@code quorumbook prove} as an author uses it, in a project with answers of its own. */
-@Tag("smoke")
+@Tag("ci")
 class ProveCommandIT {
     @TempDir
     Path home;

@@ -33,7 +33,7 @@ import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
 
 /** The fault search itself, on a real server. Each scripted program increments a counter, and has a bug at a known place. */
-@Tag("smoke")
+@Tag("ci")
 class SearchIT {
     private static final String PHASE = "the counter is incremented";
     /** Each attempt draws other paths, since the znodes of a failed case stay. */

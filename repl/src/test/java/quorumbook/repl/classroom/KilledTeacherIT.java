@@ -21,7 +21,7 @@ import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.net.http.Secrets;
 
-@Tag("smoke")
+@Tag("ci")
 class KilledTeacherIT {
     @TempDir
     Path folder;

@@ -46,7 +46,7 @@ class EmbeddedQueueIT {
     }
 
     @Test
-    @Tag("smoke")
+    @Tag("ci")
     void jobsWaitForTheFirstWorkerAndGiveTheFolderOfALocalRun() throws Exception {
         room.openGate();
         GradeProcess grade = gradeUntilPublished("--format", "csv,junit");

@@ -84,7 +84,7 @@ class GradeIT {
     }
 
     @Test
-    @Tag("smoke")
+    @Tag("ci")
     void goesOnWhereItWasKilledAndDoesNothingTwice() throws Exception {
         aClassOf(12);
         GradeProcess killed = grade();
@@ -180,7 +180,7 @@ class GradeIT {
     }
 
     @Test
-    @Tag("smoke")
+    @Tag("ci")
     void whatIsGradedExerciseByExerciseIsOnTheSamePages() throws Exception {
         Files.createDirectories(handedIn.resolve("ana").resolve("zookeeper"));
 
@@ -220,7 +220,7 @@ class GradeIT {
     }
 
     @Test
-    @Tag("smoke")
+    @Tag("ci")
     void judgesAReceiptAgain() throws Exception {
         learner("ben", "tree/wrong/value-cut-at-its-blank");
         assertThat(grade().exitCode()).isZero();

@@ -18,7 +18,7 @@ import quorumbook.repl.workbook.Workbook;
 
 /** A right answer passes when it is pasted, and so does the file that {@code /submit} then writes. */
 class PastedAnswersIT extends AtThePrompt {
-    /** Each check of this exercise injects faults and takes seconds, so the smoke test has one of its answers. */
+    /** Each check of this exercise injects faults and takes seconds, so CI runs one of its answers. */
     private static final String WITH_FAULTS = "zookeeper/compare-and-set";
 
     private static final String IN_A_CLASS = WITH_FAULTS + "/answer-in-a-class.jsh";
@@ -46,7 +46,7 @@ class PastedAnswersIT extends AtThePrompt {
 
     @ParameterizedTest
     @MethodSource("quickAnswers")
-    @Tag("smoke")
+    @Tag("ci")
     void passesAsAPasteAndAsItsSubmission(String answer) throws Exception {
         assertPassesBothWays(answer);
     }
