@@ -11,8 +11,13 @@ import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** On ports that the system chooses, because a real server may have 2181 or 9092. */
+/**
+ * On ports that the system chooses, because a real server may have 2181 or 9092. It runs alone, because a process that
+ * another test forks briefly keeps a socket that has been closed here.
+ */
+@Isolated
 class StandardPortTest {
     private static ServerSocket listen(int port) throws IOException {
         return new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
