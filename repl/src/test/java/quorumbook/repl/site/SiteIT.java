@@ -186,7 +186,7 @@ class SiteIT {
         List<String> results = texts("#results > li");
         open("lessons/kafka/acks.html", DESKTOP);
 
-        browser.value("history.back()");
+        browser.back();
 
         assertThat(results).isNotEmpty();
         assertThat(Eventually.holds(

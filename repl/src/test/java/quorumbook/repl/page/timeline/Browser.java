@@ -124,6 +124,18 @@ public final class Browser implements AutoCloseable {
         }
     }
 
+    /** Goes back, and waits until the earlier page has replaced this one, because a script fails while it does. */
+    public void back() throws InterruptedException {
+        int before = heard("Page.frameNavigated").size();
+        JsonNode history = ask("Page.getNavigationHistory", Map.of());
+        JsonNode earlier =
+                history.get("entries").get(history.get("currentIndex").asInt() - 1);
+        ask("Page.navigateToHistoryEntry", Map.of("entryId", earlier.get("id").asInt()));
+        if (!Eventually.holds(PATIENCE, () -> heard("Page.frameNavigated").size() > before)) {
+            throw new IllegalStateException("the browser did not go back");
+        }
+    }
+
     public void prefer(String scheme) {
         ask(
                 "Emulation.setEmulatedMedia",

@@ -60,7 +60,9 @@ class PlaygroundIT extends AtThePrompt {
             outputOf("/back");
 
             assertThat(last.conditions().values()).containsOnly(Condition.STOPPED);
-            assertThat(stored).hasSize(3).isEqualTo(contents(data));
+            assertThat(stored).isEqualTo(contents(data));
+            // The lock files are empty.
+            assertThat(stored.values()).filteredOn(text -> !text.isEmpty()).hasSize(3);
             assertThat(workbook.lesson().submission()).isEqualTo(submission);
             assertThat(dialogue.prompt()).isEqualTo("tree> ");
             assertThat(outputOf("zk get /lesson\nmine + 1")).contains("kept", "42");
