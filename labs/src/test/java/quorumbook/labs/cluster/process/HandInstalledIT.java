@@ -125,7 +125,8 @@ class HandInstalledIT {
         assertThat(cluster.capabilities())
                 .doesNotContain(Capability.ISOLATE_ZOOKEEPER, Capability.CUT_ZOOKEEPER_LINK)
                 .contains(Capability.KILL);
-        assertThatThrownBy(() -> cluster.isolate(ZK1)).hasMessageContaining("you wrote");
+        assertThatThrownBy(() -> cluster.isolate(ZK1))
+                .hasMessageContaining("your configuration connects the servers without a proxy");
     }
 
     private void install() throws IOException {
