@@ -118,9 +118,16 @@ final class KafkaCleaner {
      * An open transaction would outlive its topics, and the offsets that it holds would block the next group of that name. Kafka
      * cannot delete a transactional id, so the id stays listed.
      */
-    private static void abortTransactions(Admin admin) throws ExecutionException, InterruptedException {
+    private static void abortTransactions(Admin admin)
+            throws ExecutionException, InterruptedException, NotEmptyException {
         ListTransactionsOptions ongoing = new ListTransactionsOptions().filterStates(Set.of(TransactionState.ONGOING));
-        List<String> ids = admin.listTransactions(ongoing).all().get().stream()
+        // If its cached metadata lacks a restarted broker, the client (4.4.0) fails with "Unexpected key set".
+        Eventually.Sight<Collection<TransactionListing>> listed = Eventually.look(
+                PATIENCE, () -> admin.listTransactions(ongoing).all().get(), any -> true);
+        if (!listed.satisfied()) {
+            throw new NotEmptyException("the transactions could not be listed: " + listed.failure().orElseThrow());
+        }
+        List<String> ids = listed.value().stream()
                 .map(TransactionListing::transactionalId)
                 .toList();
         if (!ids.isEmpty()) {

@@ -16,7 +16,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -213,15 +212,28 @@ class KafkaLabsIT {
         producer.send(new ProducerRecord<>(attempt.given().value("topic"), "open"))
                 .get();
         producer.close(Duration.ZERO);
-        assertThat(admin.listTransactions().all().get())
-                .extracting(TransactionListing::state)
-                .containsExactly(TransactionState.ONGOING);
+        assertThat(stateOf("abandoned")).isEqualTo(TransactionState.ONGOING);
 
         assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
 
-        assertThat(admin.listTransactions().all().get())
-                .extracting(TransactionListing::state)
-                .containsExactly(TransactionState.EMPTY);
+        assertThat(stateOf("abandoned")).isEqualTo(TransactionState.EMPTY);
+    }
+
+    /** Unlike listTransactions, this also works if the client's cached metadata lacks a restarted broker. */
+    private static TransactionState stateOf(String id) throws Exception {
+        return admin.describeTransactions(List.of(id)).description(id).get().state();
+    }
+
+    @Test
+    void aBrokerThatOurClientHasNeverSeenIsCleanedToo() throws Exception {
+        Attempt attempt = begin();
+        attempt.done(attempt.cluster().stop(NodeId.kafka(3)));
+        attempt.bench().close();
+        attempt.bench().admin().describeCluster().nodes().get();
+        attempt.done(attempt.cluster().start(NodeId.kafka(3)));
+        attempt.cluster().awaitReady(Duration.ofSeconds(60), Progress.silent());
+
+        assertThat(Reset.clean(attempt.bench())).isInstanceOf(ResetResult.Clean.class);
     }
 
     @Test
