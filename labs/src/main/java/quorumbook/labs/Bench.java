@@ -45,6 +45,7 @@ public final class Bench implements AutoCloseable {
     private volatile Programs programs = Programs.NONE;
     private volatile Optional<Shelf> shelf = Optional.empty();
     private volatile Progress progress = Progress.silent();
+    private volatile SearchListener searchListener = SearchListener.NONE;
     private volatile boolean lateWork;
     private volatile boolean reusable = true;
     private volatile BooleanSupplier cancelled = () -> false;
@@ -114,6 +115,15 @@ public final class Bench implements AutoCloseable {
     /** From now on that one hears what a long trial is at. */
     public void tell(Progress listener) {
         progress = listener;
+    }
+
+    public SearchListener searchListener() {
+        return searchListener;
+    }
+
+    /** Replaces the listener of this attempt's fault searches. */
+    public void followSearches(SearchListener listener) {
+        searchListener = listener;
     }
 
     /** Names what a long trial is at: {@code "round 2"}. */

@@ -1,5 +1,7 @@
 package quorumbook.labs.await;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -18,12 +20,19 @@ public final class Pace {
     /** A sample says nothing of what was long before: then all of us may have stood still, as when a laptop sleeps. */
     private static final long VALID = Duration.ofSeconds(2).toNanos();
 
+    /** The waits of a search's cases share their samples, which would otherwise take the processor from the program. */
+    private static final AtomicReference<Optional<Sample>> OF_THIS_MACHINE = new AtomicReference<>(Optional.empty());
+
+    private record Sample(long ended, double share) {}
+
+    private final AtomicReference<Optional<Sample>> latest;
     private final Clocks clocks;
     private final long begun;
     private long last;
     private double spared;
 
-    private Pace(Clocks clocks) {
+    private Pace(Clocks clocks, AtomicReference<Optional<Sample>> latest) {
+        this.latest = latest;
         this.clocks = clocks;
         this.begun = clocks.nanos();
         this.last = begun;
@@ -31,12 +40,12 @@ public final class Pace {
 
     /** Begins now. */
     public static Pace start() {
-        return by(new Clocks() {});
+        return new Pace(new Clocks() {}, OF_THIS_MACHINE);
     }
 
     /** The same by other clocks. */
     public static Pace by(Clocks clocks) {
-        return new Pace(clocks);
+        return new Pace(clocks, new AtomicReference<>(Optional.empty()));
     }
 
     /** Time, and what the calling thread has used of a processor, both in ns; where that is not measured, it never waits. */
@@ -60,8 +69,18 @@ public final class Pace {
         }
     }
 
-    /** Computes for 20 ms, or for as much of that as it comes to within a second. */
+    /** Accounts for the time until now, with a recent sample that another wait has taken in that time, or else with a new one. */
     public void sample() {
+        Optional<Sample> shared = latest.get()
+                .filter(other -> other.ended() - last > 0 && clocks.nanos() - other.ended() < BETWEEN_SAMPLES / 2);
+        Sample sample =
+                shared.map(other -> new Sample(clocks.nanos(), other.share())).orElseGet(this::measure);
+        spared += sample.share() * Math.min(sample.ended() - last, VALID);
+        last = sample.ended();
+    }
+
+    /** Computes for 20 ms, or for as much of that as it comes to within a second. */
+    private Sample measure() {
         long from = clocks.nanos();
         long used = clocks.cpuNanos();
         long now = from;
@@ -70,9 +89,9 @@ public final class Pace {
             got = clocks.cpuNanos() - used;
             now = clocks.nanos();
         }
-        double share = Math.min(1, (double) got / Math.max(1, now - from));
-        spared += share * Math.min(now - last, VALID);
-        last = now;
+        Sample sample = new Sample(now, Math.min(1, (double) got / Math.max(1, now - from)));
+        latest.set(Optional.of(sample));
+        return sample;
     }
 
     /** From the beginning to the last sample. */

@@ -41,7 +41,6 @@ public final class Case extends Trial {
 
     private static final int MAX_RELAPSES = 5;
 
-    private final Trial trial;
     private final Setting setting;
     private final CaseEnd end;
     private final Injector injector;
@@ -65,7 +64,6 @@ public final class Case extends Trial {
                 trial,
                 trial.bench().forCase(() -> end.isOver() || setting.cancelled().getAsBoolean()),
                 setting.serial());
-        this.trial = trial;
         this.setting = setting;
         this.end = end;
         this.placement = setting.jvms().new Placement();
@@ -86,7 +84,7 @@ public final class Case extends Trial {
             run.endWith(e);
         }
         int requests = run.evidence().all(Event.Requested.class).size();
-        CaseResult result = run.end.finish(run.injector, run.output(), run.data, requests);
+        CaseResult result = run.end.finish(run.bench().begun(), run.injector, run.output(), run.data, requests);
         run.cleanUp(result);
         return result;
     }
@@ -266,7 +264,7 @@ public final class Case extends Trial {
 
     /** Records a result for a claim's judge. What {@link #note} records is dropped when the case passes. */
     public <T> void noteInTrial(Note<T> note, T value) {
-        trial.note(note, value);
+        end.note(at -> note.event(at, value));
     }
 
     /** What has happened in this case so far. */

@@ -1,5 +1,8 @@
 package quorumbook.labs.kit;
 
+import java.util.function.Function;
+import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
@@ -7,6 +10,7 @@ import quorumbook.labs.history.Event;
 /** Keeps the first reason for which a case ends. Its disturbances run on the proxy's threads, and can end it from there. */
 final class CaseEnd {
     // Guarded by this.
+    private final List<Function<Instant, Event>> notes = new ArrayList<>();
     private Optional<List<Event>> failure = Optional.empty();
     private Optional<String> check = Optional.empty();
     private Optional<Exception> error = Optional.empty();
@@ -38,6 +42,11 @@ final class CaseEnd {
                 || (event instanceof Event.Awaited wait && !wait.actual().equals(wait.expected()));
     }
 
+    /** The trial may still be in an earlier phase, so it records the note when it judges this case. */
+    synchronized void note(Function<Instant, Event> note) {
+        notes.add(note);
+    }
+
     synchronized void error(Exception cause) {
         if (!over) {
             error = Optional.of(cause);
@@ -45,9 +54,9 @@ final class CaseEnd {
         }
     }
 
-    synchronized CaseResult finish(Injector injector, TrialOutput output, CaseData data, int requests) {
+    synchronized CaseResult finish(Instant began, Injector injector, TrialOutput output, CaseData data, int requests) {
         over = true;
         return new CaseResult(
-                injector.trace(), injector.reachedAll(), requests, failure, check, error, output, data::writesUntil);
+                began, injector.trace(), injector.reachedAll(), requests, failure, check, error, List.copyOf(notes), output, data::writesUntil);
     }
 }

@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,19 +14,48 @@ import quorumbook.labs.search.Trace;
  * @param failure its events up to the expectation that was not met
  * @param check the id of the check that is charged with the failure, unless that is the check of the phase
  * @param error what the scenario threw
+ * @param notes what the scenario passed to {@link Case#noteInTrial}
  * @param output is complete once the case's workers are closed
  * @param writes reads from the servers what was written until that failure
  */
 record CaseResult(
+        Instant began,
         Trace trace,
         boolean reached,
         int requests,
         Optional<List<Event>> failure,
         Optional<String> check,
         Optional<Exception> error,
+        List<Function<Instant, Event>> notes,
         TrialOutput output,
         Function<List<Event>, Event.WritesSeen> writes) {
     boolean passed() {
         return failure.isEmpty() && error.isEmpty();
+    }
+
+    /** The event that shows the failure. */
+    Optional<Event> lastEvent() {
+        return failure.map(events -> events.get(events.size() - 1));
+    }
+
+    /** What failed, and after how many of the lab's actions. It has no paths or values, which differ between runs. */
+    Optional<String> symptom() {
+        return lastEvent().map(last -> List.of(check.orElse(""), reached, kindOf(last), scenarioSteps())
+                .toString());
+    }
+
+    private long scenarioSteps() {
+        return failure.orElseThrow().stream()
+                .filter(event -> event instanceof Event.Intervened step && step.cause() == Event.Intervention.SCENARIO)
+                .count();
+    }
+
+    private static String kindOf(Event failure) {
+        if (failure instanceof Event.Called call) {
+            return call.method() + " " + call.end();
+        }
+        return failure instanceof Event.Violated violation
+                ? violation.expected().template()
+                : ((Event.Awaited) failure).worker();
     }
 }

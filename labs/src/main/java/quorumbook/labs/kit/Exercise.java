@@ -289,6 +289,11 @@ public abstract class Exercise implements Lab {
             return this;
         }
 
+        /** Like {@link #searches}, but each is {@link Search#independent}, which is faster. They are still judged in this order. */
+        public Builder independentSearches(Search... all) {
+            return searches(Stream.of(all).map(Search::independent).toArray(Search[]::new));
+        }
+
         /**
          * {@code /check} runs a scenario. Prefer {@link #experiment} or {@link #program}.
          *

@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.FailedCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,8 +17,9 @@ public final class Search {
     final boolean startsEarly;
     final Optional<Claim> claim;
     final List<Claim> alsoTested;
+    private final boolean independent;
 
-    private record Schedule(int budget, int parallelism, boolean startsEarly) {}
+    private record Schedule(int budget, int parallelism, boolean startsEarly, boolean independent) {}
 
     /** Sets up fresh state, says what may happen, calls the program, and states what must hold. Many run at the same time. */
     @FunctionalInterface
@@ -36,6 +38,7 @@ public final class Search {
         this.budget = schedule.budget;
         this.parallelism = schedule.parallelism;
         this.startsEarly = schedule.startsEarly;
+        this.independent = schedule.independent;
         this.claim = claim;
         this.alsoTested = alsoTested;
     }
@@ -49,7 +52,7 @@ public final class Search {
         return new Search(
                 phase,
                 List.of(scenarios),
-                new Schedule(DEFAULT_BUDGET, DEFAULT_PARALLELISM, false),
+                new Schedule(DEFAULT_BUDGET, DEFAULT_PARALLELISM, false, false),
                 Optional.empty(),
                 List.of());
     }
@@ -70,17 +73,43 @@ public final class Search {
 
     /** The most disturbed cases, for all scenarios together. */
     public Search budget(int cases) {
-        return with(new Schedule(cases, parallelism, startsEarly));
+        return with(new Schedule(cases, parallelism, startsEarly, independent));
     }
 
     /** How many cases run at the same time. Use 1 if a scenario does something to a server. */
     public Search parallelism(int cases) {
-        return with(new Schedule(budget, cases, startsEarly));
+        return with(new Schedule(budget, cases, startsEarly, independent));
     }
 
     /** For scenarios that mostly wait: their undisturbed cases start in the background as soon as the first search has passed. */
     public Search startedEarly() {
-        return with(new Schedule(budget, parallelism, true));
+        return with(new Schedule(budget, parallelism, true, independent));
+    }
+
+    /**
+     * Says that its cases use nothing but their own znodes and topics. They then run beside those of other independent searches, and
+     * the learner's next check may run a failed one first. This has no effect with a parallelism of 1.
+     */
+    public Search independent() {
+        return with(new Schedule(budget, parallelism, startsEarly, true));
+    }
+
+    boolean isIndependent() {
+        return independent && parallelism > 1;
+    }
+
+    /** The case may be from a cache that another version of the exercise has written. */
+    boolean canRetry(FailedCase failure) {
+        int scenario = failure.plan().scenario();
+        return isIndependent()
+                && claim.isPresent()
+                && phase.equals(failure.phase())
+                && scenario >= 0
+                && scenario < scenarios.size();
+    }
+
+    Stream<Claim> claims() {
+        return Stream.concat(claim.stream(), alsoTested.stream());
     }
 
     /** No check is derived from a search that a script starts, so its failures are charged to its claim. */
@@ -93,7 +122,7 @@ public final class Search {
     }
 
     private Schedule schedule() {
-        return new Schedule(budget, parallelism, startsEarly);
+        return new Schedule(budget, parallelism, startsEarly, independent);
     }
 
     private Search with(Schedule other) {

@@ -1,203 +1,222 @@
 package quorumbook.labs.kit;
 
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.SearchListener;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Event.CaseOutcome;
 import quorumbook.labs.program.NotRunnableException;
+import quorumbook.labs.search.FailedCase;
 import quorumbook.labs.search.Plan;
-import quorumbook.labs.search.Planner;
-import quorumbook.labs.search.Trace;
 
 /**
- * Runs searches in order, until a case fails. Cases share JVMs and have short timeouts, either of which could fail a right program.
- * So a failure counts only if the case fails again in JVMs of its own, with the full timeouts.
+ * Judges the cases of a trial's searches in order, until one fails. Cases share JVMs and have short timeouts, either of which could
+ * fail a right program. So a failure counts only if the case fails alone in new JVMs, with the full timeouts.
  */
 final class SearchRunner implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SearchRunner.class);
     private static final int SHORT_TIMEOUT_DIVISOR = 3;
 
-    /** Of a longer case, the history keeps the beginning and the end. */
-    private static final int MAX_EVENTS = 400;
-
     private final Trial trial;
-    private final CaseJvms shared;
-    private final Map<Search, CaseBatch> startedEarly = new HashMap<>();
-    private final List<Event.SearchedCase> tried = new ArrayList<>();
-    private boolean jvmsAreNew = true;
-    private int notReproduced;
-    private long undisturbedRequests;
+    private final List<Search> searches;
+    private final SearchListener listener;
+    private final CasePool pool;
+    private volatile CaseJvms shared;
 
-    /** Only a case that runs alone can end the trial. */
-    private enum Scheduling {
-        ALONE,
-        WITH_OTHERS
-    }
-
-    private SearchRunner(Trial trial) {
+    private SearchRunner(Trial trial, List<Search> searches) {
         this.trial = trial;
+        this.searches = searches;
+        this.listener = trial.bench().searchListener();
+        this.pool = new CasePool(searches, this::runWithOthers);
         this.shared = new CaseJvms(trial.bench().programs());
     }
 
     static void run(Trial trial, List<Search> searches) throws Exception {
         CaseData.deleteZnodesOfLastFailure(trial.bench());
-        try (SearchRunner runner = new SearchRunner(trial)) {
-            for (int index = 0; index < searches.size(); index++) {
-                runner.search(searches.get(index));
-                if (index == 0) {
-                    searches.stream()
-                            .skip(1)
-                            .filter(search -> search.startsEarly)
-                            .forEach(runner::startEarly);
-                }
+        if (!searches.isEmpty()) {
+            try (SearchRunner runner = new SearchRunner(trial, searches)) {
+                runner.runAll();
             }
         }
     }
 
-    private static List<Plan> undisturbed(Search search) {
-        return IntStream.range(0, search.scenarios.size())
-                .mapToObj(Plan::undisturbed)
-                .toList();
-    }
-
-    private void startEarly(Search search) {
-        startedEarly.put(search, start(search, undisturbed(search), shared, 1, Scheduling.WITH_OTHERS));
-    }
-
-    private void search(Search search) throws Exception {
-        trial.phase(search.phase);
-        tried.clear();
-        undisturbedRequests = 0;
-        Planner planner = new Planner(
-                runAll(search, undisturbed(search)),
-                search.budget,
-                trial.bench().given().seed());
-        runAll(search, planner.followUps(runAll(search, planner.singles())));
-        trial.record(at -> new Event.Searched(at, tried));
-        trial.note(Trial.REQUESTS, undisturbedRequests);
-    }
-
-    private List<Trace> runAll(Search search, List<Plan> plans) throws Exception {
-        List<Trace> traces = new ArrayList<>();
-        if (jvmsAreNew) {
-            jvmsAreNew = false;
-            traces.add(runAlone(search, plans.get(0), shared, CaseOutcome.PASSED));
+    private void runAll() throws Exception {
+        boolean jvmsAreWarm = retryLastFailure();
+        begin(0);
+        List<CaseResult> done = jvmsAreWarm ? List.of() : List.of(runFirstCase());
+        long seed = trial.bench().given().seed();
+        List<List<CompletableFuture<List<CaseTask>>>> waves = new ArrayList<>();
+        for (int index = 0; index < searches.size(); index++) {
+            waves.add(SearchWaves.submit(pool, index, searches.get(index), seed, index == 0 ? done : List.of()));
         }
-        while (traces.size() < plans.size()) {
-            traces.addAll(runUntilFailure(search, plans.subList(traces.size(), plans.size())));
-            if (traces.size() < plans.size()) {
-                trial.bench().phase(Message.of("{0}: repeating case {1}", search.phase, tried.size() + 1));
-                try (CaseJvms own = new CaseJvms(trial.bench().programs())) {
-                    traces.add(runAlone(search, plans.get(traces.size()), own, CaseOutcome.NOT_REPRODUCED));
+        for (int index = 0; index < searches.size(); index++) {
+            pool.begin(index);
+            SearchLog log = new SearchLog(trial);
+            for (CompletableFuture<List<CaseTask>> wave : waves.get(index)) {
+                for (CaseTask task : wave.get()) {
+                    judge(task, log);
                 }
-                notReproduced++;
+            }
+            log.searchPassed();
+            if (index + 1 < searches.size()) {
+                begin(index + 1);
+                announcePassedClaims(index);
             }
         }
-        return traces;
     }
 
-    /** Returns the traces of the cases before the first one that did not pass. */
-    private List<Trace> runUntilFailure(Search search, List<Plan> plans) throws Exception {
-        List<Trace> traces = new ArrayList<>();
-        int total = tried.size() + plans.size();
-
-        int divisor = notReproduced > 0 ? 1 : SHORT_TIMEOUT_DIVISOR;
-        try (CaseBatch batch = Optional.ofNullable(startedEarly.remove(search))
-                .orElseGet(() -> start(search, plans, shared, divisor, Scheduling.WITH_OTHERS))) {
-            while (traces.size() < plans.size()) {
-                trial.bench().phase(Message.of("{0}: case {1} of {2}", search.phase, tried.size() + 1, total));
-                CaseResult result = batch.result(traces.size());
-                if (result.error().orElse(null) instanceof NotRunnableException notDefined) {
-                    throw notDefined;
-                }
-                if (!result.passed()) {
-                    LoggerFactory.getLogger(SearchRunner.class)
-                            .warn(
-                                    "Repeating the case {} of \"{}\", which ended with {}.",
-                                    result.trace().plan().id(),
-                                    search.phase,
-                                    result.failure()
-                                            .<Object>map(events -> events.get(events.size() - 1))
-                                            .orElse(result.error()));
-                    break;
-                }
-                traces.add(count(result, result.reached() ? CaseOutcome.PASSED : CaseOutcome.NOT_REACHED));
-            }
+    /** Ends the trial if that case fails as it did before. Returns whether it has passed in the shared JVMs. */
+    private boolean retryLastFailure() throws Exception {
+        Optional<FailedCase> last = listener.lastFailure();
+        Optional<Search> found = last.flatMap(failure ->
+                searches.stream().filter(each -> each.canRetry(failure)).findFirst());
+        if (last.isEmpty() || found.isEmpty()) {
+            return false;
         }
-        return traces;
+        Search search = found.get();
+        trial.bench().phase(Message.of("the case that failed last time, when {0}", search.phase));
+        CaseResult result = runAlone(search, last.get().plan(), shared);
+        if (result.symptom().equals(Optional.of(last.get().symptom()))) {
+            trial.bench().note(new Event.Phase(result.began(), search.phase));
+            // The earlier searches have not run, so the failing check would otherwise be skipped.
+            endTrial(search, result, new SearchLog(trial), result.check().or(() -> search.claim.map(Claim::id)));
+        }
+        throwIfNotRunnable(result);
+        listener.remember(Optional.empty());
+        if (!result.passed()) {
+            // The edit may have broken something more basic, which the usual order shows in a simpler case.
+            shared.close();
+            shared = new CaseJvms(trial.bench().programs());
+            return false;
+        }
+        trial.output().replaceCase(result.output().events());
+        if (result.reached()) {
+            listener.lastFailurePasses();
+        }
+        return true;
     }
 
-    /** Ends the trial unless the case passes. */
-    private Trace runAlone(Search search, Plan plan, CaseJvms jvms, CaseOutcome ifPassed) throws Exception {
-        Instant began = trial.bench().clock().instant();
-        CaseResult result;
-        try (CaseBatch batch = start(search, List.of(plan), jvms, 1, Scheduling.ALONE)) {
-            result = batch.result(0);
+    /** It runs alone while the JVMs load their classes, so its failure needs no repeat. */
+    private CaseResult runFirstCase() throws Exception {
+        CaseResult result = runAlone(searches.get(0), Plan.undisturbed(0), shared);
+        if (!result.passed()) {
+            endTrial(searches.get(0), result, new SearchLog(trial), result.check());
         }
-        if (!result.passed() || ifPassed == CaseOutcome.PASSED) {
-            trial.output().replaceCase(result.output().events());
+        trial.output().replaceCase(result.output().events());
+        return result;
+    }
+
+    private void begin(int search) {
+        trial.record(at -> new Event.Phase(at, searches.get(search).phase));
+        showProgress(search);
+    }
+
+    /** The number of all cases is known only at the end, since each wave is planned from the one before it. */
+    private void showProgress(int search) {
+        trial.bench()
+                .phase(Message.of(
+                        "part {0} of {1}, case {2}: {3}",
+                        search + 1, searches.size(), pool.finished() + 1, searches.get(search).phase));
+    }
+
+    private void announcePassedClaims(int search) {
+        List<Claim> later =
+                searches.stream().skip(search + 1L).flatMap(Search::claims).toList();
+        searches.get(search)
+                .claims()
+                .filter(claim -> !later.contains(claim) && trial.holds(claim))
+                .forEach(claim -> listener.claimPassed(claim.text()));
+    }
+
+    private void judge(CaseTask task, SearchLog log) throws Exception {
+        CaseResult result = pool.await(task, () -> showProgress(task.search()));
+        throwIfNotRunnable(result);
+        if (result.passed()) {
+            log.casePassed(result, result.reached() ? CaseOutcome.PASSED : CaseOutcome.NOT_REACHED);
+        } else {
+            confirm(task, result, log);
         }
+    }
+
+    /** Ends the trial, unless the case passes this time. */
+    private void confirm(CaseTask task, CaseResult first, SearchLog log) throws Exception {
+        Search search = searches.get(task.search());
+        LOG.warn(
+                "Repeating the case {} of \"{}\", which ended with {}.",
+                task.plan().id(),
+                search.phase,
+                first.lastEvent().map(Object::toString).orElse(first.error().toString()));
+        if (first.failure().isPresent()) {
+            listener.confirming(() -> log.provisional(first));
+        }
+        trial.bench().phase(Message.of("repeating a case, when {0}", search.phase));
+        pool.awaitCancelled();
+        CaseResult second;
+        try (CaseJvms own = new CaseJvms(trial.bench().programs())) {
+            second = runAlone(search, task.plan(), own);
+        }
+        if (!second.passed()) {
+            endTrial(search, second, log, second.check());
+        }
+        listener.notReproduced();
+        log.casePassed(second, CaseOutcome.NOT_REPRODUCED);
+        task.trace().complete(second.trace());
+        pool.dismiss(task);
+    }
+
+    private void endTrial(Search search, CaseResult result, SearchLog log, Optional<String> check) throws Exception {
+        trial.output().replaceCase(result.output().events());
         if (result.error().isPresent()) {
             throw result.error().get();
         }
-        Trace trace = count(result, result.passed() ? ifPassed : CaseOutcome.FAILED);
-        result.failure().ifPresent(events -> {
-            trial.bench().note(new Event.Searched(began, tried));
-            recordFailure(result.output().withSources(events));
-            trial.bench().note(result.writes().apply(events));
-            result.check().ifPresent(check -> trial.note(Phases.CHARGED, check));
-        });
-        trial.continueIf(result.passed());
-        return trace;
+        log.caseFailed(result, check);
+        listener.remember(result.symptom()
+                .map(symptom -> new FailedCase(search.phase, result.trace().plan(), symptom)));
+        trial.continueIf(false);
     }
 
-    private void recordFailure(List<Event> events) {
-        for (int index = 0; index < events.size(); index++) {
-            Event event = events.get(index);
-            if (index < MAX_EVENTS / 2
-                    || index >= events.size() - MAX_EVENTS / 2
-                    || event instanceof Event.Intervened
-                    || event instanceof Event.Inflicted) {
-                trial.bench().note(event);
-            }
+    private static void throwIfNotRunnable(CaseResult result) throws NotRunnableException {
+        if (result.error().orElse(null) instanceof NotRunnableException notDefined) {
+            throw notDefined;
         }
     }
 
-    private Trace count(CaseResult result, CaseOutcome outcome) {
-        tried.add(new Event.SearchedCase(result.trace().plan().id(), outcome));
-        if (result.trace().plan().injections().isEmpty()) {
-            undisturbedRequests += result.requests();
+    /** In a pool of its own, so that Ctrl-C cancels the case and does not interrupt it. */
+    private CaseResult runAlone(Search search, Plan plan, CaseJvms jvms) throws Exception {
+        CaseTask task = new CaseTask(0, 0, plan);
+        try (CasePool own = new CasePool(
+                List.of(search),
+                (any, cancelled) ->
+                        runCase(search, new Case.Setting(plan, trial.nextCaseNumber(), jvms, 1, true, cancelled)))) {
+            own.submit(List.of(task));
+            own.begin(0);
+            return task.result().get();
         }
-        return result.trace();
     }
 
-    /** A program whose cases keep disturbing each other, for example through a fixed path, gets fewer at a time. */
-    private CaseBatch start(Search search, List<Plan> plans, CaseJvms jvms, int timeoutDivisor, Scheduling scheduling) {
-        int firstSerial = trial.reserveCaseNumbers(plans.size());
-        int parallelism = Math.max(1, search.parallelism / Math.max(1, notReproduced * notReproduced));
-        return CaseBatch.start(
-                plans,
-                parallelism,
-                (index, cancelled) -> Case.run(
-                        trial,
-                        new Case.Setting(
-                                plans.get(index),
-                                firstSerial + index,
-                                jvms,
-                                timeoutDivisor,
-                                scheduling == Scheduling.ALONE,
-                                cancelled),
-                        search.scenarios.get(plans.get(index).scenario())));
+    private CaseResult runWithOthers(CaseTask task, BooleanSupplier cancelled) {
+        int divisor = pool.hasDismissedAFailure() ? 1 : SHORT_TIMEOUT_DIVISOR;
+        return runCase(
+                searches.get(task.search()),
+                new Case.Setting(task.plan(), trial.nextCaseNumber(), shared, divisor, false, cancelled));
+    }
+
+    private CaseResult runCase(Search search, Case.Setting setting) {
+        LOG.debug("The case {} of \"{}\" starts.", setting.plan().id(), search.phase);
+        CaseResult result =
+                Case.run(trial, setting, search.scenarios.get(setting.plan().scenario()));
+        LOG.debug("The case {} of \"{}\" has ended.", setting.plan().id(), search.phase);
+        return result;
     }
 
     @Override
     public void close() {
-        startedEarly.values().forEach(CaseBatch::close);
+        pool.close();
         shared.close();
     }
 }

@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,7 +88,7 @@ public sealed class Trial permits Case {
     private final TrialOutput output;
     private final Map<Class<?>, Object> shared;
     private final String suffix;
-    private int cases;
+    private final AtomicInteger cases = new AtomicInteger();
 
     private Trial(Lab lab, Bench bench) {
         this.lab = lab;
@@ -236,9 +237,12 @@ public sealed class Trial permits Case {
         return name + suffix;
     }
 
-    int reserveCaseNumbers(int count) {
-        cases += count;
-        return cases - count + 1;
+    Lab lab() {
+        return lab;
+    }
+
+    int nextCaseNumber() {
+        return cases.incrementAndGet();
     }
 
     /** Says what the lab does, where that is shown: in the failing example of a search. */

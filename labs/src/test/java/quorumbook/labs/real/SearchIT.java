@@ -1,5 +1,11 @@
 package quorumbook.labs.real;
 
+import quorumbook.labs.kit.Claim;
+import quorumbook.labs.search.FailedCase;
+import quorumbook.labs.SearchListener;
+import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -176,6 +182,92 @@ class SearchIT {
         });
 
         assertThat(failedCase(report)).isEqualTo("s1, d1 at a#1 setData 1");
+    }
+
+    @Test
+    void theLastFailingCaseRunsFirstAndOnlyAWholeSearchPasses() throws Exception {
+        Learner learner = new Learner();
+        Report first = learner.check((zk, path, log) -> overwrite(zk, path));
+        assertThat(learner.news).containsExactly("passed: it counts", "confirming FAIL");
+
+        Report again = learner.check((zk, path, log) -> overwrite(zk, path));
+        assertThat(cases(again)).extracting(SearchedCase::id).containsExactly(failedCase(first));
+        assertThat(outcomes(again)).containsExactly(Outcome.SKIPPED, Outcome.FAIL);
+
+        Report fixed = learner.check((zk, path, log) -> increment(zk, path, Integer.MAX_VALUE));
+        assertThat(learner.news).containsExactly("passes now", "passed: it counts");
+        assertThat(outcomes(fixed)).containsExactly(Outcome.PASS, Outcome.PASS);
+        assertThat(cases(fixed)).extracting(SearchedCase::id).startsWith("s1").contains(failedCase(first));
+        assertThat(learner.last).isEmpty();
+    }
+
+    @Test
+    void anEditThatBreaksSomethingElseIsReportedInTheSimplestCase() throws Exception {
+        Learner learner = new Learner();
+        learner.check((zk, path, log) -> overwrite(zk, path));
+
+        Report broken = learner.check((zk, path, log) -> overwrite(zk, path + "/absent"));
+
+        assertThat(outcomes(broken)).containsExactly(Outcome.FAIL, Outcome.SKIPPED);
+        assertThat(learner.news).isEmpty();
+    }
+
+    private static List<Outcome> outcomes(Report report) {
+        return report.judged().stream().map(each -> each.verdict().outcome()).toList();
+    }
+
+    /** Each check is a new attempt, as under /watch. */
+    private static final class Learner implements SearchListener {
+        private final List<String> news = new ArrayList<>();
+        private Optional<FailedCase> last = Optional.empty();
+
+        Report check(InThisJvm.Work program) throws Exception {
+            news.clear();
+            try (Attempt attempt = Attempt.begin(new TwoClaims(), servers.cluster(), SEEDS.incrementAndGet())) {
+                attempt.bench().lend(new InThisJvm(program, attempt.bench().clock()));
+                attempt.bench().followSearches(this);
+                return attempt.check();
+            }
+        }
+
+        @Override
+        public Optional<FailedCase> lastFailure() {
+            return last;
+        }
+
+        @Override
+        public void remember(Optional<FailedCase> failure) {
+            last = failure;
+        }
+
+        @Override
+        public void lastFailurePasses() {
+            news.add("passes now");
+        }
+
+        @Override
+        public void claimPassed(String claim) {
+            news.add("passed: " + claim);
+        }
+
+        @Override
+        public void confirming(Supplier<Report> provisional) {
+            news.add("confirming " + provisional.get().outcome());
+        }
+    }
+
+    private static final class TwoClaims extends Exercise {
+        private static final Claim COUNTS = Claim.of("counts", "it counts").calling("increment(String path)");
+        private static final Claim SHARES = Claim.of("shares", "no increment is lost").after(COUNTS);
+
+        TwoClaims() {
+            super(named("zookeeper/counter")
+                    .given(draw -> draw.word("root", "/counter-"))
+                    .program(1, COUNTS, SHARES)
+                    .independentSearches(
+                            COUNTS.holdsWhen("it is alone", run -> run.worker("a").call(Call.of("increment", counter(run)))),
+                            SHARES.holdsWhen(PHASE, SearchIT::rivalWrites)));
+        }
     }
 
     private static void rivalWrites(Case run) throws Exception {

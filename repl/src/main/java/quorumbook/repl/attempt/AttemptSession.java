@@ -1,5 +1,7 @@
 package quorumbook.repl.attempt;
 
+import quorumbook.labs.search.FailedCase;
+import java.util.concurrent.atomic.AtomicReference;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -218,6 +220,11 @@ public final class AttemptSession {
             around.afterCheck();
             screen().idle();
         }
+    }
+
+    /** The case that the next check tries first. It outlives the session, because {@code /watch} starts one for each save. */
+    public AtomicReference<Optional<FailedCase>> lastFailedCase() {
+        return host.lastFailedCase(exercise().id());
     }
 
     public Optional<Report> latestReport() {

@@ -183,9 +183,10 @@ public final class Interpreters implements AutoCloseable {
         return programs.cpuOfCopies().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
     }
 
-    /** Has JVMs forked for so many copies of the learner's program, in the background; they are kept until it wants less. */
-    void expect(int copies) {
-        DaemonThreads.start("quorumbook-forking", () -> pool.expect(copies));
+    /** Keeps JVMs ready for that many workers. At the prompt, as many again are ready for the run that confirms a failure. */
+    void expect(int workers) {
+        int jvms = screen.isAttended() ? 2 * workers : workers;
+        DaemonThreads.start("quorumbook-forking", () -> pool.expect(jvms));
     }
 
     /** Whether that has been done for so many. */

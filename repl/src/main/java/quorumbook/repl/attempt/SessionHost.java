@@ -1,5 +1,10 @@
 package quorumbook.repl.attempt;
 
+import quorumbook.labs.LabId;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import quorumbook.labs.search.FailedCase;
+import java.util.concurrent.atomic.AtomicReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +31,7 @@ public final class SessionHost implements AutoCloseable {
     private final Interpreters interpreters;
     private final Screen screen;
     private final AnswerWords answerWords;
+    private final Map<LabId, AtomicReference<Optional<FailedCase>>> failedCases = new ConcurrentHashMap<>();
     private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
@@ -59,6 +65,10 @@ public final class SessionHost implements AutoCloseable {
 
     public Interpreters interpreters() {
         return interpreters;
+    }
+
+    AtomicReference<Optional<FailedCase>> lastFailedCase(LabId exercise) {
+        return failedCases.computeIfAbsent(exercise, any -> new AtomicReference<>(Optional.empty()));
     }
 
     AnswerWords answerWords() {

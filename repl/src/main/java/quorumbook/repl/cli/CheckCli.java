@@ -1,5 +1,7 @@
 package quorumbook.repl.cli;
 
+import quorumbook.repl.attempt.command.SearchFeedback;
+import quorumbook.repl.ide.FailedCaseCache;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -116,6 +118,14 @@ final class CheckCli implements Callable<Integer> {
                     "starting {0}", book.lab(id).orElseThrow().cluster().describe()));
             file.ifPresent(runner::nameFile);
             runner.translateTranscript(book.translator());
+            if (isTestOfIde()) {
+                FailedCaseCache cache =
+                        new FailedCaseCache(file.flatMap(IdeProject::around).orElseThrow(), id);
+                runner.followSearches(new SearchFeedback(
+                        news -> screen.stream(Screen.Stream.ERR, news.translatedText() + "\n"),
+                        cache.read(),
+                        cache::write));
+            }
             Examined examined = runner.runOnce(id, submission, drawn);
             screen.idle();
             screen.stream(Screen.Stream.ERR, examined.transcript());

@@ -42,7 +42,7 @@ public final class ConsumerGroups extends Exercise {
                                     .toList());
                 })
                 .program(3, PROCESSED, JOINS, NO_REPEAT, TRACKED)
-                .searches(
+                .independentSearches(
                         PROCESSED.holdsWhen(
                                 "one consumer reads the topic", withEachProtocol(ConsumeScenarios::readAlone)),
                         JOINS.holdsWhen(

@@ -30,7 +30,7 @@ public final class DatabaseOffsets extends Exercise {
                     Topics.append(bench, topic, 1, List.of("10", "20", "30"), amount -> "ana");
                 })
                 .program(1, ADDED, CRASH, ZOMBIE)
-                .searches(
+                .independentSearches(
                         ADDED.holdsWhen("one consumer runs", run -> new AddPaymentsScenarios(run).runAlone()),
                         CRASH.holdsWhen("a consumer crashes", run -> new AddPaymentsScenarios(run).crashAnywhere())
                                 .budget(36)

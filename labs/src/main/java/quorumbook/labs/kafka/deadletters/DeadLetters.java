@@ -33,7 +33,7 @@ public final class DeadLetters extends Exercise {
                     Topics.append(bench, topic, 1, List.of("10", "20", "thirty", "40"));
                 })
                 .program(2, PARKED, RETRIED, NONE_LOST)
-                .searches(
+                .independentSearches(
                         PARKED.holdsWhen(
                                 "some records are invalid",
                                 run -> new ConsumeScenarios(run, 0)

@@ -25,7 +25,7 @@ public final class FirstClient extends Exercise {
                 .setUp(WorkerGroup::prepare)
                 .setUp(bench -> Topics.create(bench, bench.given().value("topic"), 1))
                 .program(1, SENT, WAITS, ALL_READ)
-                .searches(
+                .independentSearches(
                         SENT.holdsWhen("records are sent", SendAllScenarios::twice),
                         WAITS.holdsWhen("the network is slow", SendAllScenarios::slowly)
                                 .budget(6),

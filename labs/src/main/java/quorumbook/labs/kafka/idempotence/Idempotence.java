@@ -33,7 +33,7 @@ public final class Idempotence extends Exercise {
                 .given(draw -> draw.word("topic", "payments-"))
                 .setUp(bench -> Topics.create(bench, bench.given().value("topic"), 1))
                 .program(1, WRITTEN, WAITS, NO_DUPLICATE, NO_GAP)
-                .searches(
+                .independentSearches(
                         WRITTEN.holdsWhen("nothing fails", PublishScenarios::twoTopics),
                         WAITS.holdsWhen("a reply is late", run -> new PublishScenarios(run).delayAReply())
                                 .budget(4),

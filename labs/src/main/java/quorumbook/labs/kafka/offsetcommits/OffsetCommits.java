@@ -41,7 +41,7 @@ public final class OffsetCommits extends Exercise {
                                     .toList());
                 })
                 .program(2, PROCESSED, COMMITTED, NONE_LOST, NONE_REPEATED)
-                .searches(
+                .independentSearches(
                         PROCESSED.holdsWhen(
                                 "atLeastOnce reads a topic", run -> least(run).process()),
                         COMMITTED

@@ -30,7 +30,7 @@ public final class Rebalances extends Exercise {
                     Topics.append(bench, topic, 1, List.of("video-0", "video-1", "video-2"));
                 })
                 .program(1, SLOW, JOIN, RESTART, NONE_LOST)
-                .searches(
+                .independentSearches(
                         SLOW.holdsWhen("one member runs", run -> new ConsumeScenarios(run).readAlone()),
                         SLOW.holdsWhen("records are slow", run -> new ConsumeScenarios(run).readSlowly())
                                 .startedEarly(),

@@ -29,7 +29,7 @@ public final class ShareGroups extends Exercise {
                     Topics.append(bench, topic, 1, List.of("resize", "encode", "upload"));
                 })
                 .program(2, SHARED, RETRIED, NONE_LOST)
-                .searches(
+                .independentSearches(
                         SHARED.holdsWhen("one worker is busy", run -> new WorkScenarios(run).keepOneWorkerBusy()),
                         RETRIED.holdsWhen(
                                 "tasks fail",

@@ -22,7 +22,7 @@ public final class StoreLinearizable extends Exercise {
         super(StoreProject.stage(named("kafka/store-linearizable"))
                 .on(Topics.ONE_BROKER)
                 .program(COPIES, CURRENT, LINEARIZABLE, EARLIER)
-                .searches(
+                .independentSearches(
                         CURRENT.holdsWhen(
                                 "a lagging copy is read", ReadScenarios::laggingGet, ReadScenarios::getOnANewCopy),
                         LINEARIZABLE

@@ -23,7 +23,7 @@ public final class StoreReplicate extends Exercise {
         super(StoreProject.stage(named("kafka/store-replicate"))
                 .on(Topics.ONE_BROKER)
                 .program(COPIES, REPLICATED, DURABLE, ORDERED)
-                .searches(
+                .independentSearches(
                         REPLICATED.holdsWhen("clients make one call at a time", OrderScenarios::oneCallAtATime),
                         DURABLE.holdsWhen("a copy is killed", OrderScenarios::killedInPut)
                                 .budget(6)

@@ -24,7 +24,7 @@ public final class StoreRetries extends Exercise {
         super(StoreProject.stage(named("kafka/store-retries"))
                 .on(KRaft.separate(3, 1).with(Replication.SETTINGS), Capability.KILL, Capability.PAUSE)
                 .program(COPIES, ONCE, EARLIER, DURABLE)
-                .searches(
+                .independentSearches(
                         ONCE.holdsWhen("a client repeats a call that has returned", RetryScenarios::lostAnswers),
                         ONCE.holdsWhen(
                                         "a client gives up on a copy",

@@ -25,7 +25,7 @@ public final class StoreSnapshots extends Exercise {
         super(StoreProject.stage(named("kafka/store-snapshots"))
                 .on(Topics.ONE_BROKER)
                 .program(COPIES, RESTARTS, SAFE, RECOVERS, EARLIER)
-                .searches(
+                .independentSearches(
                         RESTARTS.holdsWhen("a copy takes a snapshot and is replaced", SnapshotScenarios::twoRestarts),
                         SAFE.holdsWhen("a copy is killed during a snapshot", SnapshotScenarios::killedInSnapshot)
                                 .budget(15)

@@ -34,7 +34,7 @@ public final class Transactions extends Exercise {
                     }
                 })
                 .program(2, CONVERTED, IGNORES_ABORTED, EXACTLY_ONCE, ZOMBIE_STOPS)
-                .searches(
+                .independentSearches(
                         CONVERTED.holdsWhen(
                                 "convert reads a topic",
                                 run -> new ConvertScenarios(run, "a")

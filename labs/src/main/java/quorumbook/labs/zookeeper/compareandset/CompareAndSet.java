@@ -45,7 +45,7 @@ public final class CompareAndSet extends Exercise {
                         draw.word("root", "/counters-").number("visits", 20, 90).number("start", 1000, 8999))
                 .znode("$root/visits", "$visits")
                 .program(2, DEFINED, RETURNS, BUILDS, COUNTED, NOT_TWICE, NOT_ASSUMED)
-                .searches(
+                .independentSearches(
                         RETURNS.holdsWhen("other clients may write first", CompareAndSet::conflicts),
                         BUILDS.holdsWhen(
                                 "clients share the counter",

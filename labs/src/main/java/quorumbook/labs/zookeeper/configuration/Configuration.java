@@ -26,7 +26,7 @@ public final class Configuration extends Exercise {
                 .given(draw -> draw.word("config", "/config-"))
                 .znode("$config", "")
                 .program(3, REACHES_ALL, ONLY_PUBLISHED, PUBLISHED_ONCE, CATCHES_UP, NO_POLLING)
-                .searches(
+                .independentSearches(
                         REACHES_ALL.holdsWhen(
                                 "a new revision is published", run -> new ConfigScenarios(run).twoFollowers()),
                         ONLY_PUBLISHED

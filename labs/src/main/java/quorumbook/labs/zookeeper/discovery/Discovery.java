@@ -27,7 +27,7 @@ public final class Discovery extends Exercise {
                 .given(draw -> draw.word("servers", "/servers-"))
                 .znode("$servers", "")
                 .program(1, ALL_USED, NEW_SERVERS, OFFLINE_DROPPED, LIST_SURVIVES, CATCHES_UP, NO_POLLING)
-                .searches(
+                .independentSearches(
                         ALL_USED.holdsWhen("two servers are online", run -> new DiscoverScenarios(run).firstList())
                                 .budget(4),
                         NEW_SERVERS

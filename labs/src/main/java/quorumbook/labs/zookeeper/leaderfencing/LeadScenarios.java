@@ -38,14 +38,14 @@ final class LeadScenarios {
 
     static void search(Trial trial) throws Exception {
         trial.search(
-                LeaderFencing.LEADS.holdsWhen("a leader keeps writing", run -> new LeadScenarios(run).writeRate()),
+                LeaderFencing.LEADS.holdsWhen("a leader keeps writing", run -> new LeadScenarios(run).writeRate()).independent(),
                 LeaderFencing.TAKES_OVER
                         .holdsWhen("candidates crash", run -> new LeadScenarios(run).crashes())
-                        .budget(12),
+                        .budget(12).independent(),
                 LeaderFencing.TAKES_OVER
                         .holdsWhen(
                                 "a deposed leader outlives its successor", run -> new LeadScenarios(run).secondTerm())
-                        .startedEarly());
+                        .startedEarly().independent());
     }
 
     private void writeRate() throws Exception {

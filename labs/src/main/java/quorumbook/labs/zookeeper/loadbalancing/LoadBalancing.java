@@ -62,7 +62,7 @@ public final class LoadBalancing extends Exercise {
                 .znode("$pool/web2", "0")
                 .znode("$pool/web3", "1")
                 .program(2, LEAST_USED, NOT_LOST, SKIPS_LEAVER, RUSH_PREDICTED, FAIR_SHARE, NOT_TWICE)
-                .searches(
+                .independentSearches(
                         LEAST_USED.holdsWhen(
                                 "clients choose one after the other",
                                 LoadBalancing::inTurn,

@@ -25,7 +25,7 @@ public final class Lock extends Exercise {
                 .given(draw -> draw.word("locks", "/locks-"))
                 .znode("$locks", "")
                 .program(2, QUEUES, RECOVERS, ONE_HOLDER, IN_ORDER, FOLLOWS, ONE_WOKEN, STOPS)
-                .searches(
+                .independentSearches(
                         QUEUES.holdsWhen("two copies join the queue", LockScenarios::twoJoin),
                         ONE_WOKEN
                                 .holdsWhen("copies take turns", LockScenarios::release, LockScenarios::longQueue)

@@ -29,7 +29,7 @@ public final class Membership extends Exercise {
                 .given(draw -> draw.word("group", "/group-"))
                 .znode("$group", "")
                 .program(3, LISTED, STATUS_IS_SEEN, LEAVING_IS_SEEN, CRASH_IS_SEEN, REJOINS, NO_POLLING)
-                .searches(
+                .independentSearches(
                         LISTED.holdsWhen("members join", run -> new GroupScenarios(run).joins())
                                 .budget(6),
                         STATUS_IS_SEEN

@@ -83,7 +83,7 @@ public final class MissedEvents extends Exercise {
                         SURVIVES_EXPIRY,
                         NO_POLLING)
                 .script(MissedEvents::experiment)
-                .searches(
+                .independentSearches(
                         FOLLOWS.holdsWhen("children change", run -> new MirrorScenarios(run).changesBetweenReads()),
                         CATCHES_UP
                                 .holdsWhen(

@@ -42,7 +42,7 @@ public final class Multi extends Exercise {
                 .znode("$bank/savings", "50")
                 .znode("$bank/journal", "")
                 .program(2, WORKS, ONE_TRANSACTION, NO_LOST_UPDATE, NO_OVERDRAFT, STAYS_CLOSED)
-                .searches(
+                .independentSearches(
                         WORKS.holdsWhen("nothing else happens", Multi::plain),
                         WORKS.holdsWhen("the money is lacking or the bank is closed", Multi::refused),
                         ONE_TRANSACTION.holdsWhen("a transfer succeeds", Multi::atomic),

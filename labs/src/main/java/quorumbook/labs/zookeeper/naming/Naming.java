@@ -34,7 +34,7 @@ public final class Naming extends Exercise {
                 .given(draw -> draw.word("service", "/orders-"))
                 .znode("$service", "")
                 .program(4, WORKS, UNIQUE, LISTS_THE_LIVING, ONE_ENTRY, REGISTERED)
-                .searches(
+                .independentSearches(
                         WORKS.holdsWhen("one server registers", Naming::oneServer),
                         UNIQUE.holdsWhen("two servers register at once", Naming::race),
                         LISTS_THE_LIVING

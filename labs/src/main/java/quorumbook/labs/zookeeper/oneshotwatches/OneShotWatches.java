@@ -29,7 +29,7 @@ public final class OneShotWatches extends Exercise {
                 .given(OneShotWatches::draw)
                 .znode("$price", "$first")
                 .program(1, FIRST_VALUE, ONE_WATCH, NO_GAP, NEWEST, VALUES_WERE_READ, NO_POLLING)
-                .searches(
+                .independentSearches(
                         FIRST_VALUE.holdsWhen("follow starts", run -> new FollowScenarios(run).firstValue()),
                         ONE_WATCH.holdsWhen("the value changes", run -> new FollowScenarios(run).singleWrites()),
                         NO_GAP.holdsWhen(

@@ -26,7 +26,7 @@ public final class PersistentWatches extends Exercise {
                 .given(draw -> draw.word("site", "/site-"))
                 .znode("$site/eu/rack1", "on")
                 .program(1, FOLLOWS, ONE_WATCH, NO_POLLING, RELOADS, STOPS, NO_GAP)
-                .searches(
+                .independentSearches(
                         FOLLOWS.holdsWhen(
                                         "znodes change at every depth",
                                         run -> new CacheScenarios(run).changesAtEveryDepth(),

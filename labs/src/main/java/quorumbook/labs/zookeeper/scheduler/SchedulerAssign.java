@@ -16,7 +16,7 @@ public final class SchedulerAssign extends Exercise {
     public SchedulerAssign() {
         super(Stages.define(named("zookeeper/scheduler-assign"))
                 .program(1, ASSIGNED, EARLY, NO_POLLING)
-                .searches(
+                .independentSearches(
                         ASSIGNED.holdsWhen(
                                         "clients submit tasks",
                                         run -> new AssignScenarios(run).firstTask(),

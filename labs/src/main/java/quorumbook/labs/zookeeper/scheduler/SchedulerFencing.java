@@ -17,7 +17,7 @@ public final class SchedulerFencing extends Exercise {
     public SchedulerFencing() {
         super(Stages.define(named("zookeeper/scheduler-fencing"))
                 .program(2, FENCED, REJOINS, EARLIER)
-                .searches(
+                .independentSearches(
                         pauses("an operator replaces a paused master", Loss.DELETION)
                                 .budget(24),
                         pauses("the session of a paused master expires", Loss.EXPIRY)

@@ -16,7 +16,7 @@ public final class SchedulerReassign extends Exercise {
     public SchedulerReassign() {
         super(Stages.define(named("zookeeper/scheduler-reassign"))
                 .program(1, MOVED, FINISHED, EARLIER)
-                .searches(
+                .independentSearches(
                         MOVED.holdsWhen(
                                         "workers die",
                                         run -> new ReassignScenarios(run).workerDies(),

@@ -16,7 +16,7 @@ public final class SchedulerTakeOver extends Exercise {
     public SchedulerTakeOver() {
         super(Stages.define(named("zookeeper/scheduler-take-over"))
                 .program(3, ONE_ACTIVE, TAKES_OVER, EARLIER)
-                .searches(
+                .independentSearches(
                         ONE_ACTIVE.holdsWhen(
                                 "several masters run",
                                 run -> new TakeOverScenarios(run).standbyWaits(),

@@ -34,7 +34,7 @@ public final class SessionsAndExpiry extends Exercise {
                 .znode("$members", "")
                 .program(1, TIMEOUT_PREDICTED, END_PREDICTED, REGISTERED, SAME_SESSION, RENEWED, NEVER_TWO)
                 .script(KilledClient::runIfDue)
-                .searches(
+                .independentSearches(
                         REGISTERED.holdsWhen("your program registers", RegisterScenarios::start),
                         SAME_SESSION
                                 .holdsWhen("the connection is cut", RegisterScenarios::cut)

@@ -52,7 +52,7 @@ public final class SizeLimit extends Exercise {
                     PacketLimit.measure(trial, trial.given("blob"));
                     trial.closeAtEnd(() -> ServerMemory.free(trial));
                 })
-                .searches(
+                .independentSearches(
                         LOADED.holdsWhen("documents are stored and loaded in turn", DocumentScenarios::inTurn),
                         WHOLE_DURING_STORE.holdsWhen("store is paused after a write", DocumentScenarios::storePaused),
                         WHOLE_IF_REPLACED
@@ -65,7 +65,7 @@ public final class SizeLimit extends Exercise {
                         WHOLE_IF_REPLACED
                                 .holdsWhen("the document is replaced again and again", DocumentScenarios::replacedOften)
                                 .budget(3),
-                        CLEANS_UP.holdsWhen("five documents were stored", DocumentScenarios::manyStores)));
+                        CLEANS_UP.holdsWhen("five documents were stored", DocumentScenarios::manyStores).parallelism(1)));
     }
 
     /**

@@ -37,7 +37,7 @@ public final class Sync extends Exercise {
                 .znode("$price", "10")
                 .program(1, WORKS, NEVER_STALE, NO_WRITE)
                 .script(trial -> trial.share(ReadScenarios.in(trial)))
-                .searches(
+                .independentSearches(
                         WORKS.holdsWhen(
                                         "the follower is up to date",
                                         run -> run.shared(ReadScenarios.class).upToDate(run),

@@ -1,5 +1,8 @@
 package quorumbook.repl.attempt.command;
 
+import quorumbook.labs.search.FailedCase;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
 import java.util.List;
 import java.util.function.Function;
 import quorumbook.labs.Report;
@@ -21,6 +24,10 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         if (repeatsLastReport(session, words)) {
             Report latest = session.latestReport().orElseThrow();
             return Reply.done(Verdicts.page(latest, moments(session, latest)));
+        }
+        if (session.screen().isAttended()) {
+            AtomicReference<Optional<FailedCase>> last = session.lastFailedCase();
+            session.attempt().bench().followSearches(new SearchFeedback(session.screen()::show, last.get(), last::set));
         }
         Report report = session.check();
         Page page = details || !session.screen().isAttended()

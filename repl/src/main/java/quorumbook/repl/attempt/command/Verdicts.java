@@ -312,6 +312,13 @@ public final class Verdicts {
         }
     }
 
+    static Page expectedAndActual(Verdict.Fail fail) {
+        Page.Writing page = Page.writing();
+        row(page, Message.of("expected"), Span.plain(fail.expected()));
+        row(page, Message.of("actual"), Span.warning(fail.actual()));
+        return page.done();
+    }
+
     /** The ids of the checks that failed. */
     public static List<String> failed(Report report) {
         return report.judged().stream()

@@ -43,6 +43,7 @@ public final class Comparison {
         List<Contest> contests = new ArrayList<>();
         contests.add(new StartUp(program, book.syllabus().first().name()));
         contests.add(new Snippets());
+        contests.add(new CheckLoop(program, book));
         contests.add(new Classroom(program.places(), book));
         contests.add(new QueueSpeed(program, book));
         for (Backend backend : Backends.all()) {

@@ -20,7 +20,7 @@ import quorumbook.labs.io.DaemonThreads;
 /** A program that believes it has a terminal, by {@code script} of util-linux, and that we read and type to. */
 final class PseudoTerminal implements AutoCloseable {
     /** High enough that no first screen is turned page by page. */
-    private static final String SIZE = "stty cols 100 rows 100; ";
+    private static final String SIZE = "stty cols 100 rows 300; ";
 
     private static final Pattern ESCAPES =
             Pattern.compile("\u001b\\[[0-9;?]*[ -/]*[@-~]|\u001b\\][^\u0007\u001b]*(\u0007|\u001b\\\\)"
@@ -88,7 +88,11 @@ final class PseudoTerminal implements AutoCloseable {
         return heardAt - begun;
     }
 
-    private boolean seen(Pattern words) {
+    synchronized void forgetOutput() {
+        heard.setLength(0);
+    }
+
+    synchronized boolean seen(Pattern words) {
         Matcher matcher = words.matcher(plain());
         return matcher.find();
     }

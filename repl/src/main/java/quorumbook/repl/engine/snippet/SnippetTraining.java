@@ -29,6 +29,15 @@ public final class SnippetTraining {
                     + " producer.partitionsFor(\"none\"); } catch (Exception nobody) { }",
             "try (var admin = org.apache.kafka.clients.admin.Admin.create(config)) { admin.listTopics().names().get(); }"
                     + " catch (Exception nobody) { }",
+            """
+            for (String protocol : java.util.List.of("classic", "consumer")) {
+                config.putAll(java.util.Map.of("group.id", "none", "group.protocol", protocol));
+                var reader = new org.apache.kafka.common.serialization.StringDeserializer();
+                var consumer = new org.apache.kafka.clients.consumer.KafkaConsumer<>(config, reader, reader);
+                consumer.subscribe(java.util.List.of("none"));
+                consumer.poll(java.time.Duration.ofMillis(100));
+                consumer.close(org.apache.kafka.clients.consumer.CloseOptions.timeout(java.time.Duration.ZERO));
+            }""",
             // The first response would load this, with a hundred classes and as many lambdas.
             "org.apache.kafka.common.protocol.Errors.NONE.code()");
 

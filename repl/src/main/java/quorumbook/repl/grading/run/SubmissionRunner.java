@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.run;
 
+import quorumbook.labs.SearchListener;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class SubmissionRunner implements Runner {
     private final Limits limits;
     private final ScheduledExecutorService clock = DaemonThreads.scheduler("quorumbook-time-limit", 1);
     private volatile boolean keepsSpare;
+    private volatile SearchListener searchListener = SearchListener.NONE;
     private volatile String fileName = "";
     private volatile Translator transcriptLanguage = Translator.ENGLISH;
 
@@ -89,6 +91,11 @@ public final class SubmissionRunner implements Runner {
     /** Failed checks name this file with its lines, instead of the lines alone. */
     public void nameFile(Path file) {
         fileName = String.valueOf(file.getFileName());
+    }
+
+    /** Only for a learner's own test: with a last failure, a report may skip checks that would earn points. */
+    public void followSearches(SearchListener listener) {
+        searchListener = listener;
     }
 
     /** Only for a transcript that is shown. One that is stored stays English. */
@@ -181,6 +188,7 @@ public final class SubmissionRunner implements Runner {
         if (session.interpreters().haveJava()) {
             attempt.bench().expectLateWork();
         }
+        attempt.bench().followSearches(searchListener);
         // The session would wait for an interpreter that hangs.
         Report report = returned ? session.check() : attempt.check();
         laps.lap(Stage.CHECKS);

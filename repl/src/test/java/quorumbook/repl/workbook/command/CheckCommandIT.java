@@ -15,7 +15,7 @@ class CheckCommandIT extends AtThePrompt {
 
         assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
 
-        assertThat(screen.phases()).contains("checking: other clients may write first");
+        assertThat(screen.phases()).contains("checking: part 1 of 6, case 1: other clients may write first");
         assertThat(screen.text()).containsPattern("see .*/timeline [0-9]+");
     }
 }

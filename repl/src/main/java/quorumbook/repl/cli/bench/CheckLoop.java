@@ -1,0 +1,160 @@
+package quorumbook.repl.cli.bench;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import quorumbook.labs.Lab;
+import quorumbook.labs.catalogue.Catalogue;
+import quorumbook.labs.cluster.Progress;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.runtime.Program;
+
+/** How long a learner waits for {@code /check} of a program: the model answer of each, and a wrong answer of every third. */
+final class CheckLoop implements Contest {
+    private static final Figure AGAIN = seconds("loop-again", "the same failure after an edit, median", 3);
+    private static final Figure AGAIN_ZOOKEEPER = seconds("loop-again-zookeeper", "the same for ZooKeeper", 2);
+    private static final Figure FIRST = seconds("loop-first", "the first failure is shown, median", 7);
+    private static final Figure TIMEOUT = seconds("loop-timeout", "a timeout is shown, the slower of two", 15);
+    private static final Figure RIGHT = seconds("loop-right", "a right program, median", 7);
+    private static final Figure SLOW =
+            new Figure("loop-right-slow", "right programs over 20 s", Unit.COUNT, new Goal.Below(3));
+    private static final int SLOW_SECONDS = 20;
+    private static final int WRONG_EVERY = 3;
+    private static final Set<String> TIMING_OUT = Set.of(
+            "zookeeper/lock/waits-for-its-lost-session", "kafka/consumer-groups/reports-only-the-added-partitions");
+
+    private static final String SOLVED = "Solved\\.";
+    private static final String FAILED = "Not yet\\.";
+    private static final String VERDICT = SOLVED + "|" + FAILED + "|could not reach a result";
+    private static final String FAILURE_SHOWN = "A case has failed|" + VERDICT;
+
+    private final Program program;
+    private final Book book;
+    private final List<String> leftOut = new ArrayList<>();
+    private Progress progress = Progress.silent();
+
+    CheckLoop(Program program, Book book) {
+        this.program = program;
+        this.book = book;
+    }
+
+    private static Figure seconds(String name, String what, double goal) {
+        return new Figure(name, what, Unit.SECONDS, new Goal.Below(goal));
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return List.of(AGAIN, AGAIN_ZOOKEEPER, FIRST, TIMEOUT, RIGHT, SLOW);
+    }
+
+    @Override
+    public String opponent() {
+        return TimedPrompt.baseline().map(folder -> "the checkout in " + folder).orElse("");
+    }
+
+    @Override
+    public String legend() {
+        return Contest.super.legend()
+                + (leftOut.isEmpty() ? "" : " Left out, because the verdict was not as declared: " + leftOut);
+    }
+
+    @Override
+    public Optional<String> hindrance() {
+        return book.answer(LessonId.of("zookeeper/lock")).isEmpty()
+                ? Optional.of("needs the answers, which this package does not have")
+                : new StartUp(program, "").hindrance();
+    }
+
+    @Override
+    public void prepare(Set<String> wanted, Progress listener) {
+        progress = listener;
+        program.chosen().backend().warm(program.run());
+    }
+
+    @Override
+    public Map<String, Double> ours(Set<String> wanted) throws Exception {
+        return measure(program.places().home(), wanted);
+    }
+
+    @Override
+    public Map<String, Double> other(Set<String> wanted) throws Exception {
+        Optional<Path> baseline = TimedPrompt.baseline();
+        return baseline.isPresent() ? measure(baseline.get(), wanted) : Map.of();
+    }
+
+    private Map<String, Double> measure(Path home, Set<String> wanted) throws Exception {
+        List<Lab> programs =
+                Catalogue.labs().stream().filter(lab -> lab.programs() > 0).toList();
+        Tally times = new Tally();
+        Map<String, Double> values = new HashMap<>(Map.of(SLOW.name(), 0.0));
+        for (int index = 0; index < programs.size(); index++) {
+            Lab lab = programs.get(index);
+            List<Answer> answers =
+                    new AnswerFolder(book.answers(LessonId.of(lab.id().toString())), book).answers(lab);
+            List<Answer> wrong =
+                    answers.stream().filter(each -> each.caughtBy().isPresent()).toList();
+            for (Answer answer : answers) {
+                if (answer.name().equals("answer") && wantsAny(wanted, RIGHT, SLOW)) {
+                    for (double seconds : check(home, answer, 1)) {
+                        times.add(Map.of(RIGHT.name(), seconds));
+                        values.merge(SLOW.name(), seconds > SLOW_SECONDS ? 1.0 : 0, Double::sum);
+                    }
+                } else if (TIMING_OUT.contains(answer.id()) && wantsAny(wanted, TIMEOUT)) {
+                    check(home, answer, 1).forEach(seconds -> values.merge(TIMEOUT.name(), seconds, Math::max));
+                }
+            }
+            if (index % WRONG_EVERY == 1 && wantsAny(wanted, FIRST, AGAIN, AGAIN_ZOOKEEPER)) {
+                times.add(failTwice(home, wrong.get(wrong.size() / 2)));
+            }
+        }
+        figures().forEach(each -> times.median(each.name()).ifPresent(median -> values.put(each.name(), median)));
+        return values;
+    }
+
+    private static boolean wantsAny(Set<String> wanted, Figure... figures) {
+        return List.of(figures).stream().anyMatch(figure -> wanted.contains(figure.name()));
+    }
+
+    private Map<String, Double> failTwice(Path home, Answer wrong) throws Exception {
+        List<Double> seconds = check(home, wrong, 2);
+        if (seconds.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Double> values = new HashMap<>(Map.of(FIRST.name(), seconds.get(0), AGAIN.name(), seconds.get(1)));
+        if (wrong.lab().id().track().equals("zookeeper")) {
+            values.put(AGAIN_ZOOKEEPER.name(), seconds.get(1));
+        }
+        return values;
+    }
+
+    /** Loads and checks the answer that many times on new servers. Returns when each check showed its pass or its failure. */
+    private List<Double> check(Path home, Answer answer, int times) throws Exception {
+        List<Double> seconds = new ArrayList<>();
+        try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {
+            while (seconds.size() < times) {
+                prompt.load(answer);
+                prompt.enter("/check");
+                double shown = prompt.await(answer.isRight() ? VERDICT : FAILURE_SHOWN);
+                prompt.await("(?s)(" + VERDICT + ").*" + answer.exercise().name() + "> ");
+                if (!prompt.shows(answer.isRight() ? SOLVED : FAILED)) {
+                    leftOut.add(answer.id() + " in " + home);
+                    return List.of();
+                }
+                seconds.add(shown);
+                progress.phase(String.format(Locale.ROOT, "%s, check %d: %.1f s", answer.id(), seconds.size(), shown));
+            }
+        }
+        return seconds;
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,84 @@
+package quorumbook.repl.cli.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.runtime.Program;
+import quorumbook.repl.workbook.Journal;
+
+/** The prompt of this or another checkout, in a terminal of its own, with one exercise open. */
+final class TimedPrompt implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private final PseudoTerminal terminal;
+    private final Path data;
+    private long entered;
+
+    private TimedPrompt(PseudoTerminal terminal, Path data) {
+        this.terminal = terminal;
+        this.data = data;
+    }
+
+    /** The checkout that is measured in the same run, if there is one. */
+    static Optional<Path> baseline() {
+        return Optional.ofNullable(System.getProperty("quorumbook.bench.baseline"))
+                .map(folder -> Path.of(folder).toAbsolutePath());
+    }
+
+    /** Resumes the answer's exercise with the answer's values. The learner's data is deleted with the run's folder. */
+    static TimedPrompt start(Program program, Path home, Answer answer) throws IOException {
+        Path data =
+                Files.createTempDirectory(Files.createDirectories(program.run().folder()), "learner");
+        Journal.at(data.resolve(program.places().journal().getFileName()))
+                .append(new Journal.Entry(
+                        Instant.now(), "opened", answer.exercise().toString(), Long.toString(answer.seed())));
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME", System.getProperty("java.home"),
+                "TERM", "xterm-256color",
+                "QUORUMBOOK_LANG", "en",
+                "QUORUMBOOK_RUNTIME", program.chosen().backend().name(),
+                "QUORUMBOOK_DATA", data.toString(),
+                "QUORUMBOOK_STATE", program.places().state().toString());
+        return new TimedPrompt(
+                PseudoTerminal.start(List.of(home.resolve("quorumbook").toString()), environment, home), data);
+    }
+
+    /** Waits for the prompt, and runs the answer as a file. */
+    void load(Answer answer) throws IOException, InterruptedException, TimeoutException {
+        String prompt = answer.exercise().name() + "> ";
+        await(prompt);
+        enter("/open " + Files.writeString(data.resolve("answer.jsh"), answer.text() + "\n\"load\" + \"ed!\"\n"));
+        await("(?s)loaded!.*" + prompt);
+    }
+
+    void enter(String line) throws IOException {
+        terminal.forgetOutput();
+        entered = System.nanoTime();
+        terminal.type(line + "\r");
+    }
+
+    /** Returns the seconds from the last input until this output. */
+    double await(String regex) throws InterruptedException, TimeoutException {
+        terminal.await(Pattern.compile(regex), TIMEOUT);
+        return Unit.SECONDS.of(System.nanoTime() - entered);
+    }
+
+    boolean shows(String regex) {
+        return terminal.seen(Pattern.compile(regex));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (terminal) {
+            terminal.type("/exit\r");
+        }
+    }
+}
