@@ -64,6 +64,11 @@ public final class MutedScreen implements Screen {
     }
 
     @Override
+    public boolean takeEnter() {
+        return screen.takeEnter();
+    }
+
+    @Override
     public boolean isAttended() {
         return !muted && screen.isAttended();
     }

@@ -67,6 +67,11 @@ public record Page(List<Part> parts) {
             return this;
         }
 
+        public Writing options(List<String> texts) {
+            parts.add(new Part.Options(texts));
+            return this;
+        }
+
         public Writing verbatim(Tone tone, String text) {
             parts.add(new Part.Verbatim(tone, text));
             return this;

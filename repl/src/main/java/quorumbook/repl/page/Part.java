@@ -19,6 +19,17 @@ public sealed interface Part {
     /** CommonMark with tables, rendered and wrapped by the terminal. */
     record Markdown(String source) implements Part {}
 
+    /** The options of a question, each in Markdown and already translated. They are labelled with letters, as on the site. */
+    record Options(List<String> texts) implements Part {
+        public Options {
+            texts = List.copyOf(texts);
+        }
+
+        public static String label(int index) {
+            return Character.toString('A' + index);
+        }
+    }
+
     /** Text whose line breaks and spaces stay as they are (a program's output, a picture of a cluster). */
     record Verbatim(Tone tone, String text) implements Part {}
 

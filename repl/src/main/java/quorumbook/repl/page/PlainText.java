@@ -2,6 +2,7 @@ package quorumbook.repl.page;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.figure.FigureWords;
 
@@ -18,6 +19,11 @@ record PlainText(Translator translator) {
         }
         if (part instanceof Part.Markdown markdown) {
             return translator.value(markdown.source()).stripTrailing();
+        }
+        if (part instanceof Part.Options options) {
+            return IntStream.range(0, options.texts().size())
+                    .mapToObj(index -> Part.Options.label(index) + ". " + options.texts().get(index))
+                    .collect(Collectors.joining("\n"));
         }
         if (part instanceof Part.Verbatim verbatim) {
             return translator.value(verbatim.text()).stripTrailing();

@@ -31,6 +31,11 @@ public interface Screen {
     /** Asks for one line for the running program, with that prompt; empty at the end of input or on Ctrl-C. */
     Optional<String> ask(String prompt);
 
+    /** For a command that waits: whether Enter was pressed since the last call. Discards the other keys. */
+    default boolean takeEnter() {
+        return false;
+    }
+
     /** Whether somebody sits at it, who can press Ctrl-C. */
     default boolean isAttended() {
         return false;

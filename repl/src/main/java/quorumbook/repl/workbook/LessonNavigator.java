@@ -68,6 +68,7 @@ public final class LessonNavigator {
         }
         Standing.Lesson was = standing.lesson(last.get().toString()).orElseThrow();
         Page page = open(last.get(), was.seed(), savedStep(last.get())).then(offerEarlierInputs());
+        Page solved = solvedNote(last.get());
         if (current.earlierInputs().isPresent() && host.screen().isAttended()) {
             return Page.writing()
                     .line(Span.strong(Message.of(
@@ -76,11 +77,26 @@ public final class LessonNavigator {
                     .line(
                             Span.plain(
                                     "The servers are new. Press Enter, and /restore runs your lines on them again. To start without those lines, type /retry."))
+                    .page(solved.isEmpty() ? solved : Page.of(Span.good("You solved it in an earlier attempt.")))
                     .done();
+        }
+        if (!solved.isEmpty()) {
+            current.offer("/next");
+            return solved.then(page);
         }
         boolean begun = current.session().hasLab()
                 && (was.step() > 0 || data.definitions().areWaiting(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
+    }
+
+    /** Empty unless the learner has ever passed that exercise. */
+    private Page solvedNote(LessonId id) {
+        return data.progress()
+                .standing()
+                .lesson(id.toString())
+                .filter(lesson -> lesson.mark() == Standing.Mark.PASSED)
+                .map(any -> Page.of(Span.good("You have already solved this lesson's exercise.")))
+                .orElse(Page.empty());
     }
 
     private int savedStep(LessonId id) {
@@ -128,7 +144,8 @@ public final class LessonNavigator {
         if (suspended.isEmpty()) {
             lesson.session().start();
         }
-        return show(lesson)
+        return solvedNote(id)
+                .then(show(lesson))
                 .then(offerEarlierInputs())
                 .then(suspended.map(kept -> note(howToReturn(kept))).orElse(Page.empty()));
     }
@@ -222,7 +239,7 @@ public final class LessonNavigator {
     }
 
     private Page showStep() {
-        current.notePosition();
+        current.stepShown();
         return current.reading().page();
     }
 

@@ -29,6 +29,7 @@ public final class OpenLesson {
     private Optional<String> earlierInputs = Optional.empty();
     private int savedInputs;
     private boolean offersRestore;
+    private Optional<String> offeredCommand = Optional.empty();
 
     /** From a check that passes until one that fails, whatever is typed in between. */
     private boolean isSolved;
@@ -82,8 +83,26 @@ public final class OpenLesson {
         offersRestore = true;
     }
 
+    /** Enter runs this command, until the learner works on the exercise, checks it or turns to another part. */
+    public void offer(String command) {
+        offeredCommand = Optional.of(command);
+    }
+
+    /** Ends the offer of that command, and returns whether there was one. */
+    public boolean takeOffer(String command) {
+        boolean wasOffered = offeredCommand.equals(Optional.of(command));
+        offeredCommand = offeredCommand.filter(any -> !wasOffered);
+        return wasOffered;
+    }
+
     /** What Enter runs or begins on an empty line. */
     public Optional<String> offered() {
+        if (offeredCommand.isPresent()) {
+            return offeredCommand;
+        }
+        if (isSolved && !reading.isPastTask()) {
+            return Optional.of("/next");
+        }
         if (offersRestore && session.typed().all().isEmpty()) {
             return Optional.of("/restore");
         }
@@ -193,8 +212,13 @@ public final class OpenLesson {
         data.progress().write(kind, id(), details);
     }
 
+    void stepShown() {
+        offeredCommand = Optional.empty();
+        notePosition();
+    }
+
     /** Earlier releases read only the step. */
-    void notePosition() {
+    private void notePosition() {
         note("step", Integer.toString(reading.step()));
         note("position", reading.position());
     }
@@ -218,6 +242,7 @@ public final class OpenLesson {
 
         @Override
         public void inputRecorded() {
+            offeredCommand = Optional.empty();
             data.classroom().progress().typed(id());
         }
 
@@ -238,6 +263,7 @@ public final class OpenLesson {
 
         @Override
         public void checked(Report report) {
+            offeredCommand = Optional.of("/next").filter(any -> report.outcome() == Verdict.Outcome.PASS);
             data.progress().checked(id(), report);
             data.classroom().progress().checked(id(), report);
             session.attemptNow().ifPresent(attempt -> KnownResults.afterCheck(attempt, report));

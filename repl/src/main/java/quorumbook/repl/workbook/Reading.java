@@ -114,6 +114,10 @@ public final class Reading {
         return offers().contains("/check");
     }
 
+    boolean isPastTask() {
+        return steps.stream().skip(step).noneMatch(each -> each.offers().contains("/check"));
+    }
+
     private List<String> offers() {
         return steps.isEmpty() ? List.of() : steps.get(step).offers();
     }

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
@@ -96,6 +97,11 @@ public final class Workbook implements AutoCloseable {
                 .filter(report -> report.lab().equals(lab.id()) && report.outcome() == Verdict.Outcome.PASS)
                 .map(Report::history);
         return current.isPresent() ? current : data.progress().latestPass(lab);
+    }
+
+    /** Where the page of the last failure is written if no browser can be opened. */
+    public Path failureFile() {
+        return program.places().data().resolve("failure.html");
     }
 
     public Solutions solutions() {

@@ -94,10 +94,10 @@ public enum Command {
     HISTORY("/history [LINE]", "show what you typed in this attempt", Group.CODE, Scope.PROMPT),
     JAVA("/java restart", "restart your JVM, keeping your definitions", Group.CODE, Scope.EVERYWHERE, Kind.SAVED),
     LANGUAGE("/language [en|zh]", "choose the language of lessons and messages", Group.SETTINGS, Scope.PROMPT),
-    HELP("/help [COMMAND]", "list the commands, or explain one: /help check", Group.READING, Scope.EVERYWHERE),
+    HELP("/help [COMMAND | all]", "list the commands, or explain one: /help check", Group.READING, Scope.EVERYWHERE),
     EXIT("/exit", "leave; next time you continue here", Group.READING, Scope.EVERYWHERE);
 
-    /** The sections of {@code /help}. The first two fit on its first screen. */
+    /** The sections of {@code /help all}. */
     enum Group {
         READING("Getting around"),
         SOLVING("Solving an exercise"),

@@ -19,17 +19,20 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     public static final List<String> TOPICS =
             List.of("zk", "kafka", "producer", "consumer", "admin", "given", "report", "connectString");
 
+    private static final String ALL = "all";
+
     @Override
     public List<String> choices(AttemptSession session, Words before) {
         return before.isEmpty()
-                ? Stream.concat(Stream.of(Command.values()).map(Command::word), TOPICS.stream())
+                ? Stream.of(Stream.of(ALL), Stream.of(Command.values()).map(Command::word), TOPICS.stream())
+                        .flatMap(words -> words)
                         .toList()
                 : List.of();
     }
 
     @Override
     public Reply run(AttemptSession session, Words words) {
-        if (words.isEmpty()) {
+        if (words.isEmpty() || words.first().equals(ALL)) {
             return Reply.done(everything());
         }
         String name = words.first().startsWith("/") ? words.first().substring(1) : words.first();
@@ -57,24 +60,46 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
         }
     }
 
+    /** One screen with these commands, which says where the others are. */
+    public static Page overview(List<Command> commands) {
+        return introduction()
+                .gap()
+                .table(List.of(), rows(commands.stream()))
+                .gap()
+                .line(Span.plain("/help all lists every command, /help COMMAND explains one, and /exit leaves."))
+                .page(topics())
+                .done();
+    }
+
     private static Page everything() {
-        Page.Writing page = Page.writing()
+        Page.Writing page = introduction();
+        for (Command.Group group : Command.Group.values()) {
+            page.gap()
+                    .line(Span.title(group.title()))
+                    .table(List.of(), rows(Stream.of(Command.values()).filter(command -> command.group() == group)));
+        }
+        return page.gap()
+                .line(Span.plain("You can shorten a command to any unique prefix."))
+                .page(topics())
+                .done();
+    }
+
+    private static Page.Writing introduction() {
+        return Page.writing()
                 .line(
                         Span.code("zk …"),
                         Span.plain(" is ZooKeeper's shell, "),
                         Span.code("kafka-…"),
                         Span.plain(" are Kafka's tools, anything else is Java."));
-        for (Command.Group group : Command.Group.values()) {
-            List<List<Span>> rows = Stream.of(Command.values())
-                    .filter(command -> command.group() == group)
-                    .map(command -> List.of(Span.code(command.usage()), Span.plain(command.about())))
-                    .toList();
-            page.gap().line(Span.title(group.title())).table(List.of(), rows);
-        }
-        return page.gap()
-                .line(Span.plain("You can shorten a command to any unique prefix."))
-                .line(Span.plain("For examples, type "), Span.code("/help " + String.join(" | ", TOPICS)))
-                .done();
+    }
+
+    private static List<List<Span>> rows(Stream<Command> commands) {
+        return commands.map(command -> List.of(Span.code(command.usage()), Span.plain(command.about())))
+                .toList();
+    }
+
+    private static Page topics() {
+        return Page.of(Span.plain("For examples, type "), Span.code("/help " + String.join(" | ", TOPICS)));
     }
 
     public static Page page(Command command) {

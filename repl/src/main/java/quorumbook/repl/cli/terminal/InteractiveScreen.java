@@ -152,6 +152,11 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     }
 
     @Override
+    public boolean takeEnter() {
+        return keys.takeEnter();
+    }
+
+    @Override
     public boolean isAttended() {
         return true;
     }

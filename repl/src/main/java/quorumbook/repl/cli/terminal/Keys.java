@@ -85,6 +85,21 @@ final class Keys {
         return ahead.toString();
     }
 
+    /** Discards what was typed ahead, and returns whether it included Enter. */
+    boolean takeEnter() {
+        try {
+            // No thread listens to a cooked keyboard.
+            while (keyboard == Keyboard.COOKED && terminal.reader().peek(1) >= 0) {
+                typed.add(terminal.reader().read());
+            }
+        } catch (InterruptedIOException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Keys.class).debug("the keyboard cannot be read", e);
+        }
+        return takeTyped().chars().anyMatch(key -> key == '\r' || key == '\n');
+    }
+
     boolean isEmpty() {
         return typed.isEmpty();
     }

@@ -49,7 +49,7 @@ final class Pages {
         }
         Runnable before = attention.turn(() -> keys.putBack(Keys.CTRL_C));
         try {
-            attention.listening(() -> turn(rows, showScreen(rows, 0)));
+            ticking.withoutNotices(() -> attention.listening(() -> turn(rows, showScreen(rows, 0))));
         } finally {
             attention.turn(before);
         }

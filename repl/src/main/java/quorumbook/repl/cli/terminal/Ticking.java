@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
@@ -39,6 +40,9 @@ final class Ticking implements AutoCloseable {
     private volatile boolean following;
     private volatile Typing typing = Typing.NOBODY;
     private volatile Phase phase = Phase.NONE;
+    /** The notices that wait for the end of a long page; null outside one. Guarded by {@link #above}. */
+    private @Nullable StringBuilder held;
+
     private Size size;
     private String announced = "";
     private boolean suspended;
@@ -110,10 +114,31 @@ final class Ticking implements AutoCloseable {
     /** Whole lines that belong to nobody's output. */
     void happened(String lines) {
         synchronized (above) {
+            if (held != null) {
+                held.append(lines);
+                return;
+            }
             boolean midLine = !above.isEmpty() && above.charAt(above.length() - 1) != '\n';
             above.append(midLine ? "\n" : "").append(lines);
         }
         soon();
+    }
+
+    /** Shows earlier notices before the body's output, and those that arrive meanwhile after it. */
+    void withoutNotices(Runnable body) {
+        StringBuilder notices = new StringBuilder();
+        synchronized (above) {
+            held = notices;
+        }
+        try {
+            tick();
+            body.run();
+        } finally {
+            synchronized (above) {
+                held = null;
+                happened(notices.toString());
+            }
+        }
     }
 
     /** Somebody types as long as the body runs. */

@@ -16,6 +16,7 @@ import org.commonmark.node.OrderedList;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.ThematicBreak;
 import org.commonmark.parser.Parser;
+import quorumbook.repl.page.Part;
 
 /** Sets Markdown: each block into rows of the width that its list items and quotes leave it. */
 final class MarkdownRows {
@@ -31,6 +32,16 @@ final class MarkdownRows {
 
     List<Row> rows(String source, int width) {
         return blocks(PARSER.parse(source), width, Spacing.LOOSE);
+    }
+
+    List<Row> rows(Part.Options options, int width) {
+        List<Row> rows = new ArrayList<>();
+        for (int index = 0; index < options.texts().size(); index++) {
+            String marker = Part.Options.label(index) + ". ";
+            List<Row> text = rows(options.texts().get(index), width - marker.length());
+            rows.addAll(inside(text, new Run(Ink.STRONG, marker), Run.plain(" ".repeat(marker.length()))));
+        }
+        return rows;
     }
 
     private enum Spacing {

@@ -38,6 +38,9 @@ public final class PageWriter {
         if (part instanceof Part.Markdown markdown) {
             return new MarkdownRows(look).rows(Translator.current().value(markdown.source()), prose);
         }
+        if (part instanceof Part.Options options) {
+            return new MarkdownRows(look).rows(options, prose);
+        }
         if (part instanceof Part.Verbatim verbatim) {
             Ink ink = Ink.of(verbatim.tone());
             String text = Translator.current().value(verbatim.text()).stripTrailing();

@@ -15,6 +15,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.GraderLevel;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.web.BrowserLauncher;
 
 /** {@code /check} at the prompt. It stores a passing attempt, so that it can be handed in from any lesson. */
 final class CheckAndSaveCommand implements CommandHandler<Workbook> {
@@ -26,8 +27,12 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .latestReport()
                 .filter(report -> report.outcome() == Verdict.Outcome.PASS)
                 .isPresent();
-        if (!passed || !workbook.screen().isAttended()) {
+        if (!workbook.screen().isAttended()) {
             return reply;
+        }
+        if (!passed) {
+            Page offer = FailureOffer.make(workbook, BrowserLauncher.hasDesktop());
+            return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }
         return Reply.done(reply.page()
                 .then(Page.of(Span.faint(

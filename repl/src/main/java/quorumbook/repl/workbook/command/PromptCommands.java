@@ -37,6 +37,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.RESET, (any, words) -> NavigationCommands.reset(workbook));
         handlers.put(Command.RETRY, (any, words) -> NavigationCommands.retry(workbook));
         handlers.put(Command.EXIT, (any, words) -> NavigationCommands.exit(workbook));
+        handlers.put(Command.HELP, new ShortHelpCommand());
         handlers.put(Command.LESSONS, new LessonsCommand());
         handlers.put(Command.CORE, new CoreCommand());
         handlers.put(Command.GOTO, new GotoCommand());

@@ -16,6 +16,7 @@ import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Quizzes;
 import quorumbook.repl.workbook.Workbook;
@@ -63,19 +64,13 @@ final class QuizRound {
         Question question = item.question().withTexts(Translator.current()::markdown);
         List<Question.Option> shown = new ArrayList<>(question.options());
         Collections.shuffle(shown);
-        StringBuilder markdown = new StringBuilder(question.text()).append("\n\n");
-        for (int index = 0; index < shown.size(); index++) {
-            // The parenthesis starts a new list, even if the question ends with a numbered one.
-            markdown.append(index + 1)
-                    .append(") ")
-                    .append(shown.get(index).text())
-                    .append('\n');
-        }
         workbook.screen()
                 .show(Page.writing()
                         .gap()
                         .line(Span.title(heading))
-                        .markdown(markdown.toString())
+                        .markdown(question.text())
+                        .gap()
+                        .options(shown.stream().map(Question.Option::text).toList())
                         .gap()
                         .done());
         Optional<Question.Option> chosen = choice(shown.size()).map(shown::get);
@@ -92,12 +87,14 @@ final class QuizRound {
         return chosen.isPresent();
     }
 
-    /** An index among the shown options; empty if the learner stops. */
+    /** The index of the option whose letter or number is typed; empty if the learner stops. */
     private Optional<Integer> choice(int count) {
+        String last = Part.Options.label(count - 1);
         while (true) {
-            Optional<String> line = read(Message.of("Your answer (1-{0}, or q to stop): ", count));
-            if (line.isEmpty() || line.get().matches("[1-" + count + "][.)]?")) {
-                return line.map(number -> number.charAt(0) - '1');
+            Optional<String> line = read(Message.of("Your answer (A-{0}, or q to stop): ", last));
+            if (line.isEmpty() || line.get().matches("(?i)[1-" + count + "A-" + last + "][.)]?")) {
+                return line.map(text -> Character.toUpperCase(text.charAt(0)))
+                        .map(label -> label - (Character.isDigit(label) ? '1' : 'A'));
             }
         }
     }
@@ -107,7 +104,7 @@ final class QuizRound {
         Optional<String> line =
                 workbook.screen().ask(Translator.current().text(prompt)).map(String::strip);
         command = line.filter(text -> text.startsWith("/"));
-        // A Chinese input method types full-width digits.
+        // A Chinese input method types full-width letters and digits.
         return line.map(text -> Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .filter(text -> command.isEmpty() && !text.equalsIgnoreCase(QUIT));
     }
@@ -118,7 +115,7 @@ final class QuizRound {
                 .markdown(chosen.explanation());
         IntStream.range(0, shown.size())
                 .filter(index -> shown.get(index).isRight() && !chosen.isRight())
-                .forEach(index -> page.line(Span.good(Message.of("The right answer is {0}.", index + 1)))
+                .forEach(index -> page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(index))))
                         .markdown(shown.get(index).explanation()));
         return page.done();
     }

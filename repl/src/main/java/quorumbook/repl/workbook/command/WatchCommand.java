@@ -54,7 +54,9 @@ final class WatchCommand implements CommandHandler<Workbook> {
 
         Optional<String> next() throws InterruptedException {
             do {
-                awaitChange();
+                if (!awaitChange()) {
+                    return Optional.of(FailureOffer.COMMAND);
+                }
             } while (!compiles());
             long lines = JavaSources.of(latest)
                     .filter(JavaSources::isMarked)
@@ -90,18 +92,28 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return !evaluation.hadNoEffect();
         }
 
-        private void awaitChange() throws InterruptedException {
+        /** Returns false if the learner first presses Enter for the page of the last failure. */
+        private boolean awaitChange() throws InterruptedException {
             workbook.screen()
                     .busy(Message.of(
                             Files.exists(file)
                                     ? "watching {0}: save it to run it, Ctrl-C ends"
                                     : "there is no {0}: save it to run it, Ctrl-C ends",
                             file));
-            String before = latest;
-            while (latest.equals(before)) {
-                latest = Eventually.look(A_WHILE, BETWEEN_LOOKS, this::text, now -> !now.equals(before))
+            Optional<String> unchanged = Optional.of(latest);
+            Optional<String> seen = unchanged;
+            while (seen.equals(unchanged)) {
+                seen = Eventually.look(A_WHILE, BETWEEN_LOOKS, this::textUnlessEnter, now -> !now.equals(unchanged))
                         .value();
             }
+            latest = seen.orElse(latest);
+            return seen.isPresent();
+        }
+
+        private Optional<String> textUnlessEnter() {
+            boolean opensPage = workbook.screen().takeEnter()
+                    && workbook.lesson().offered().equals(Optional.of(FailureOffer.COMMAND));
+            return opensPage ? Optional.empty() : Optional.of(text());
         }
 
         /** The one before while there is none, and while an editor is at it. */

@@ -12,6 +12,12 @@ import org.slf4j.LoggerFactory;
 public final class BrowserLauncher {
     private BrowserLauncher() {}
 
+    /** Whether there is a desktop on which {@link #open} can try. */
+    public static boolean hasDesktop() {
+        return command(System.getProperty("os.name"), System.getenv(), URI.create("about:blank"))
+                .isPresent();
+    }
+
     /** Returns false if there is no desktop, or no program to open addresses with. */
     public static boolean open(URI address) {
         Optional<List<String>> command = command(System.getProperty("os.name"), System.getenv(), address);

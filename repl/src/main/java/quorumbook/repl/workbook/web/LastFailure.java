@@ -12,7 +12,7 @@ import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.failure.SourceFile;
 
 /** The page of the last check's failure, with the source as it was at that check. Thread-safe. */
-final class LastFailure {
+public final class LastFailure {
     private @Nullable Report report;
     private Optional<FailurePage> page = Optional.empty();
     private long id;
@@ -22,19 +22,24 @@ final class LastFailure {
 
     /** Call it on the prompt's thread, which alone may read the definitions. */
     void update(AttemptSession session) {
-        Optional<Report> latest = session.latestReport();
+        session.latestReport().ifPresent(latest -> set(latest, build(session)));
+    }
+
+    /** Empty unless the last check has failed, and has steps to show. Call it on the prompt's thread. */
+    public static Optional<FailurePage> build(AttemptSession session) {
         try {
-            if (latest.isPresent() && latest.get().outcome() == Verdict.Outcome.FAIL) {
-                set(latest.get(), FailurePage.of(latest.get(), source(session)));
-            }
+            return session.latestReport()
+                    .filter(latest -> latest.outcome() == Verdict.Outcome.FAIL)
+                    .flatMap(failed -> FailurePage.of(failed, source(session)));
         } catch (RuntimeException e) {
             // The verdict is worth more than its page.
             LoggerFactory.getLogger(LastFailure.class).warn("The page of the failure was not built.", e);
+            return Optional.empty();
         }
     }
 
-    private synchronized void set(Report failed, Optional<FailurePage> built) {
-        report = failed;
+    private synchronized void set(Report latest, Optional<FailurePage> built) {
+        report = latest;
         page = built;
         id++;
     }

@@ -232,6 +232,17 @@ class InteractivePromptIT {
     }
 
     @Test
+    void aNoticeWaitsForTheEndOfALongPage() {
+        try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
+            tmux.seeRows("tree>");
+            tmux.enter("/happen notified").enter("/long").seeRows("-- 99 more: Space, Enter, q --");
+            tmux.see("the status that follows the notice", has("zk1 notified"));
+            tmux.press("q").see("the notice below the page", screen -> String.join("\n", screen)
+                    .contains("…\n! a watch fired"));
+        }
+    }
+
+    @Test
     void stateAndLineStayInSightWhileTheWindowIsResized() {
         try (Tmux tmux = Tmux.pretended(folder, Map.of(), "-Dticks=true")) {
             tmux.seeRows("tree>");

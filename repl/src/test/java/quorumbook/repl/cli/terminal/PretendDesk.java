@@ -105,6 +105,7 @@ final class PretendDesk implements Conversation {
                 new Thread(() -> {
                             pause(1500);
                             screen.happened(Page.of(Span.warning("! "), Span.plain("a watch fired: /app 变了")));
+                            role = words.length > 1 ? words[1] : role;
                         })
                         .start();
             default ->

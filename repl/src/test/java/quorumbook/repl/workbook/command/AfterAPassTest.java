@@ -11,7 +11,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
@@ -55,16 +58,33 @@ class AfterAPassTest extends AtThePrompt {
     }
 
     @Test
-    void theOptionThatWasShownFirstIsStoredAndExplainedWithTheRecordedFailure() throws IOException {
+    void resumingASolvedLessonSaysSoAndOffersTheNextPart() throws IOException {
+        start(HOME, 0);
+        assertThat(workbook.navigator().visit(WATCHES, OptionalInt.empty()).plainText())
+                .doesNotContain("already solved");
         IdePasses.record(journal(), WATCHES);
-        CapturingScreen shown = start(HOME, 0, "9", "", "１", "q");
+        CapturingScreen shown = start(HOME, 0);
+
+        assertThat(workbook.navigator().resume().plainText()).startsWith("You have already solved");
+        assertThat(dialogue.offered()).contains("/next");
+
+        dialogue.submit("/goto one-shot");
+        assertThat(shown.text()).contains("You have already solved");
+        assertThat(dialogue.offered()).get().isNotEqualTo("/next");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"１, A", "2, B", "b, B", "Ｃ., C"})
+    void theChosenOptionIsStoredAndExplainedWithTheRecordedFailure(String typed, String label) throws IOException {
+        IdePasses.record(journal(), WATCHES);
+        CapturingScreen shown = start(HOME, 0, "9", "z", "", typed, "q");
 
         dialogue.submit("/quiz one-shot");
 
         List<Question.Option> options =
                 workbook.quizzes().of(WATCHES).get(0).question().options();
         Question.Option chosen = options.stream()
-                .filter(option -> shown.text().contains("1) " + option.text()))
+                .filter(option -> shown.text().contains(label + ". " + option.text()))
                 .findFirst()
                 .orElseThrow();
         assertThat(shown.text())

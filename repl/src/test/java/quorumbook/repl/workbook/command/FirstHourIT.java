@@ -48,6 +48,7 @@ class FirstHourIT extends AtThePrompt {
                 .contains("✓ you predicted the events of two changes", "Solved.")
                 .contains("~ right, but answered after the experiment: you predicted what a data watch")
                 .contains("~ right, but answered after the experiment: you predicted what a child watch");
+        assertThat(dialogue.offered()).contains("/next");
         assertThat(outputOf("zk ls /\n/goto first-steps\n/goto first-watch"))
                 .doesNotContain("still running", "/restore");
     }

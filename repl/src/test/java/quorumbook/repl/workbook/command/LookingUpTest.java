@@ -2,15 +2,24 @@ package quorumbook.repl.workbook.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
 import quorumbook.repl.page.look.Row;
+import quorumbook.repl.workbook.Workbook;
 
 class LookingUpTest extends AtThePrompt {
     @ParameterizedTest
@@ -42,15 +51,37 @@ class LookingUpTest extends AtThePrompt {
     }
 
     @Test
-    void theFirstScreenOfHelpHasWhatABeginnerNeeds() {
-        dialogue.submit("/help");
+    void helpShowsTenCommandsForTheLessonOnOneScreen() {
+        workbook.close();
+        workbook = new Workbook(program, workbook.book(), screen, Optional.empty(), () -> 1, () -> {
+            throw new ClusterException("No servers.");
+        });
+        Map<String, List<String>> listed = new HashMap<>();
+        for (LessonId id : workbook.book().syllabus().lessons()) {
+            workbook.navigator().open(id);
+            Page help = new ShortHelpCommand().run(workbook, new Words("")).page();
+            List<Row> rows = new PageWriter(Look.plain()).rows(help, 80);
+            List<String> commands = rows.stream()
+                    .map(row -> new Words(row.text()).first())
+                    .filter(word -> word.startsWith("/") && !word.equals("/help"))
+                    .toList();
+            assertThat(rows).hasSizeLessThan(22);
+            assertThat(commands).as(id.toString()).hasSize(10).contains("/next");
+            listed.put(id.name(), commands);
+        }
 
-        assertThat(new PageWriter(Look.plain())
-                        .rows(screen.pages().get(0), 80).stream()
-                                .limit(22)
-                                .map(Row::text)
-                                .collect(Collectors.joining("\n")))
-                .contains("zk", "/next", "/task", "/check", "/hint", "/reset", "/search", "/exit");
+        assertThat(listed.get("first-steps")).contains("/lessons").doesNotContain("/check");
+        assertThat(listed.get("first-watch")).contains("/task", "/check", "/hint", "/predict");
+        assertThat(listed.get("lock")).contains("/edit", "/watch").doesNotContain("/predict");
+        assertThat(listed.get("rolling-restart")).contains("/start", "/stop");
+        assertThat(listed.get("missing-server")).contains("/logs", "/config");
+    }
+
+    @Test
+    void helpAllListsEveryCommand() {
+        dialogue.submit("/help all");
+
+        assertThat(Command.values()).allMatch(command -> screen.text().contains(command.usage()));
     }
 
     @Test

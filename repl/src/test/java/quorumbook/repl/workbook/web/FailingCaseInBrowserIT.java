@@ -9,6 +9,16 @@ import quorumbook.lessons.LessonId;
 /** A failed search on a real server, as the live page shows it. */
 class FailingCaseInBrowserIT extends PageInBrowser {
     @Test
+    void aPageThatIsOpenedAfterTheFailureBeginsWithIt() throws Exception {
+        workbook.navigator().open(LessonId.of("zookeeper/compare-and-set"));
+        dialogue.submitAll("void increment(String path) throws Exception { zk.exists(path, false); }\n/check");
+
+        showPage();
+
+        await("document.body.dataset.view === 'failure'");
+    }
+
+    @Test
     void theFailingCaseBecomesTheMainViewWithTheOpenedFileAndItsState() throws Exception {
         var file = Files.writeString(folder.resolve("lock.jsh"), """
                 // It never looks at the queue.

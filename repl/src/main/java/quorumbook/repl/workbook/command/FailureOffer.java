@@ -1,0 +1,45 @@
+package quorumbook.repl.workbook.command;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.failure.FailurePage;
+import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.web.LastFailure;
+
+/** The line below a failure that leads to the page of its steps. */
+final class FailureOffer {
+    /** After a failure, the live page opens at the failing case. */
+    static final String COMMAND = "/web";
+
+    private FailureOffer() {}
+
+    /** Empty if the last check has no such page. Without a desktop, it writes the page as a file. */
+    static Page make(Workbook workbook, boolean hasDesktop) {
+        Optional<FailurePage> failure = LastFailure.build(workbook.session());
+        if (failure.isEmpty()) {
+            return Page.empty();
+        }
+        if (hasDesktop) {
+            workbook.lesson().offer(COMMAND);
+            return Page.of(Span.strong("Press Enter to step through the failing case in your browser."));
+        }
+        try {
+            Path file = AtomicFiles.write(workbook.failureFile(), failure.get().document());
+            // Wrapping would break the address.
+            return Page.writing()
+                    .verbatim(Tone.PLAIN, Message.of("See every step: {0}", file.toUri()))
+                    .done();
+        } catch (IOException | RuntimeException e) {
+            // The verdict is shown without it.
+            LoggerFactory.getLogger(FailureOffer.class).warn("The page of a failing case was not written.", e);
+            return Page.empty();
+        }
+    }
+}

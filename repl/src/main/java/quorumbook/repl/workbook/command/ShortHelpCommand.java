@@ -1,0 +1,79 @@
+package quorumbook.repl.workbook.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
+import quorumbook.labs.kit.Drill;
+import quorumbook.labs.kit.Project;
+import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.attempt.command.CommandHandler;
+import quorumbook.repl.attempt.command.HelpCommand;
+import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.workbook.OpenLesson;
+import quorumbook.repl.workbook.Workbook;
+
+/** {@code /help} at the prompt. Without an argument, it lists only the commands that the learner needs most here. */
+final class ShortHelpCommand implements CommandHandler<Workbook> {
+    private static final int SHOWN = 10;
+    private static final List<Command> PLAYGROUND = List.of(Command.CLUSTER, Command.WEB, Command.START, Command.STOP, Command.KILL, Command.LOGS, Command.EDIT, Command.OPEN, Command.RESET, Command.BACK);
+    private static final List<Command> READING = List.of(Command.BACK, Command.LESSONS, Command.GOTO, Command.SEARCH, Command.CORE, Command.PLAY, Command.EDIT, Command.PROGRESS, Command.LANGUAGE);
+
+    private final HelpCommand help = new HelpCommand();
+
+    @Override
+    public List<String> choices(Workbook workbook, Words before) {
+        return help.choices(workbook.session(), before);
+    }
+
+    @Override
+    public Reply run(Workbook workbook, Words words) {
+        if (!words.isEmpty()) {
+            return help.run(workbook.session(), words);
+        }
+        return Reply.done(HelpCommand.overview(workbook.playground().isPresent() ? PLAYGROUND : of(workbook.lesson())));
+    }
+
+    /** The commands are added in the order of their importance. */
+    private static List<Command> of(OpenLesson lesson) {
+        List<Command> commands = new ArrayList<>(List.of(Command.NEXT));
+        if (lesson.session().hasExercise()) {
+            commands.addAll(ofExercise(lesson.session().lab()));
+        }
+        if (lesson.session().hasLab()) {
+            String task = lesson.reading().task().plainText();
+            Stream.of(Command.values())
+                    .filter(command -> command.controlsServers() || command == Command.AWAIT)
+                    .filter(command -> task.contains("`/" + command.word()))
+                    .forEach(commands::add);
+            commands.add(Command.CLUSTER);
+            if (lesson.session().lab().cluster().nodes().size() > 1) {
+                commands.addAll(List.of(Command.START, Command.KILL, Command.STOP, Command.AWAIT));
+            }
+            commands.addAll(List.of(Command.BACK, Command.WEB));
+        }
+        commands.addAll(READING);
+        return commands.stream().distinct().limit(SHOWN).sorted().toList();
+    }
+
+    private static List<Command> ofExercise(Lab lab) {
+        List<Command> commands = new ArrayList<>(List.of(Command.TASK, Command.CHECK, Command.HINT, Command.RESET));
+        if (!lab.questions().isEmpty()) {
+            commands.add(Command.PREDICT);
+        }
+        if (lab.programs() > 0) {
+            commands.addAll(List.of(Command.EDIT, Command.OPEN, Command.WATCH));
+        }
+        if (Project.containing(lab).isPresent()) {
+            commands.add(Command.SYSTEM);
+        }
+        if (lab instanceof Drill) {
+            commands.addAll(List.of(Command.CLUSTER, Command.LOGS));
+        }
+        if (!lab.editableSettings().patterns().isEmpty()) {
+            commands.addAll(List.of(Command.CONFIG, Command.RESTART));
+        }
+        return commands;
+    }
+}
