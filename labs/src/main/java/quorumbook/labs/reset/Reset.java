@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Bench;
+import quorumbook.labs.CleanUp;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 
@@ -18,8 +19,9 @@ public final class Reset {
 
     /** Cleans up after the attempt of that bench. Close the learner's sessions and clients first: they might write on. */
     public static ResetResult clean(Bench bench) throws InterruptedException {
+        Optional<String> failedCleanUp = CleanUp.awaitLatest(bench);
         bench.stopBackground();
-        Optional<String> blocker = blocker(bench);
+        Optional<String> blocker = failedCleanUp.or(() -> blocker(bench));
         if (blocker.isPresent()) {
             return new ResetResult.NotReusable(blocker.get());
         }

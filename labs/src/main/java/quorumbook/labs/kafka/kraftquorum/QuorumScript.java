@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import quorumbook.labs.Bench;
+import quorumbook.labs.CleanUp;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Trouble;
@@ -37,8 +39,6 @@ final class QuorumScript {
     static final Note<Boolean> WRITTEN_AND_READ = Note.flag("a record could be written and read");
     static final Note<Boolean> LEADER_CHANGED = Note.flag("the partition got a new leader");
 
-    private static final Note<String> SLOW_RESTART = Note.text("the nodes are not back yet");
-
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final int REQUEST_MILLIS = 2_000;
@@ -48,12 +48,14 @@ final class QuorumScript {
 
     private final Trial trial;
     private final Bench bench;
+    private final Admin admin;
     private final PartitionProbe partition;
     private int epochWithoutQuorum;
 
     QuorumScript(Trial trial) {
         this.trial = trial;
         this.bench = trial.bench();
+        this.admin = bench.admin();
         this.partition = new PartitionProbe(bench, "check-" + trial.number() + "-with-two");
     }
 
@@ -80,16 +82,14 @@ final class QuorumScript {
             trial.during(
                     new Fault.Crash(active), () -> withoutQuorum(before.leader().orElseThrow()));
         });
-        trial.phase("all nodes come back");
-        try {
-            recordActive(awaitQuorum(any -> true));
-            // The old ISR looks complete, so wait for the election that the broker's restart causes.
-            partition.await("get a new leader", seen -> seen.leaderEpoch() > epochWithoutQuorum);
-            bench.note(partition.awaitFullyReplicated());
-        } catch (Trouble e) {
-            // All evidence is recorded, so a slow restart must not make the verdict unknown.
-            trial.note(SLOW_RESTART, String.valueOf(e.getMessage()));
-        }
+        CleanUp.afterVerdict(bench, this::awaitRecovery);
+    }
+
+    private void awaitRecovery() throws InterruptedException {
+        recordActive(awaitQuorum(any -> true));
+        // The old ISR looks complete, so wait for the election that the broker's restart causes.
+        partition.await("get a new leader", seen -> seen.leaderEpoch() > epochWithoutQuorum);
+        bench.note(partition.awaitFullyReplicated());
     }
 
     private void withoutQuorum(int leader) throws Exception {
@@ -116,8 +116,7 @@ final class QuorumScript {
     /** False if the request timed out. It may still be carried out later, so a repeated request can find the topic there. */
     private boolean create(String topic) throws ExecutionException, InterruptedException {
         try {
-            bench.admin()
-                    .createTopics(
+            admin.createTopics(
                             List.of(new NewTopic(topic, Map.of(0, List.of(1, 2)))),
                             new CreateTopicsOptions().timeoutMs(REQUEST_MILLIS))
                     .all()
@@ -135,8 +134,7 @@ final class QuorumScript {
         Eventually.Sight<QuorumInfo> sight = Eventually.look(
                 TIMEOUT,
                 INTERVAL,
-                () -> bench.admin()
-                        .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(REQUEST_MILLIS))
+                () -> admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(REQUEST_MILLIS))
                         .quorumInfo()
                         .get(),
                 condition);

@@ -8,6 +8,7 @@ import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Check;
+import quorumbook.labs.CleanUp;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Cluster;
@@ -83,7 +84,7 @@ public final class Observers extends Exercise {
                 trial.note(POSSIBLE.of(TWO_DOWN.id()), access(client, path));
             });
         });
-        Ensembles.awaitLeader(cluster);
+        CleanUp.afterVerdict(trial.bench(), () -> Ensembles.awaitLeader(cluster));
     }
 
     private static String access(ZooKeeper client, String path) throws Exception {

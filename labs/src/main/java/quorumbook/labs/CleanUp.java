@@ -1,0 +1,80 @@
+package quorumbook.labs;
+
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import quorumbook.labs.await.Cause;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.io.Unexpected;
+
+/**
+ * The end of a trial that its verdict does not need, such as waiting for restarted servers. It runs in the background once the
+ * history is judged, so it cannot change the verdict. The next use of the servers waits for it, and the attempt's end interrupts it.
+ */
+public final class CleanUp implements AutoCloseable {
+    private final FutureTask<Boolean> task;
+
+    /** Must have a timeout of its own. The trial's workers and resources are closed before it runs. */
+    @FunctionalInterface
+    public interface Work {
+        void run() throws Exception;
+    }
+
+    private CleanUp(Optional<CleanUp> earlier, Work work) {
+        this.task = new FutureTask<>(() -> {
+            if (earlier.isPresent()) {
+                earlier.get().await().ifPresent(why -> {
+                    throw new ClusterException(why);
+                });
+            }
+            work.run();
+            return true;
+        });
+    }
+
+    /** Called by a trial. If it calls this several times, the pieces of work run in that order until one fails. */
+    public static void afterVerdict(Bench bench, Work work) {
+        bench.runInBackground(new CleanUp(latest(bench).filter(each -> !each.isDone()), work));
+    }
+
+    public static Optional<CleanUp> latest(Bench bench) {
+        return bench.findBackground(CleanUp.class);
+    }
+
+    /** Like {@link #await()}, for the latest clean-up if there is one. */
+    public static Optional<String> awaitLatest(Bench bench) throws InterruptedException {
+        Optional<CleanUp> latest = latest(bench);
+        return latest.isPresent() ? latest.get().await() : Optional.empty();
+    }
+
+    /** May be called again, since a {@link FutureTask} runs only once. */
+    void start() {
+        DaemonThreads.start("quorumbook-clean-up", task);
+    }
+
+    public boolean isDone() {
+        return task.isDone();
+    }
+
+    /** Waits for the end, and returns the reason if the work failed. Interrupting the wait does not stop the work. */
+    public Optional<String> await() throws InterruptedException {
+        start();
+        try {
+            task.get();
+            return Optional.empty();
+        } catch (CancellationException attemptEnded) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            Throwable cause = Cause.of(e);
+            Unexpected.log("The clean-up after a check failed.", cause);
+            return Optional.of(cause instanceof ClusterException ? String.valueOf(cause.getMessage()) : cause.toString());
+        }
+    }
+
+    @Override
+    public void close() {
+        task.cancel(true);
+    }
+}

@@ -1,0 +1,37 @@
+package quorumbook.repl.attempt;
+
+import java.util.Optional;
+import quorumbook.labs.Attempt;
+import quorumbook.labs.CleanUp;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
+
+/**
+ * Makes the inputs after a check wait for its {@link CleanUp}, and reports a failure once. The check's own input does not wait,
+ * although it uses the attempt again to show the verdict.
+ */
+final class CleanUpWait {
+    private Optional<CleanUp> due = Optional.empty();
+    private Optional<CleanUp> awaited = Optional.empty();
+
+    void inputEnded(Attempt attempt) {
+        due = CleanUp.latest(attempt.bench());
+    }
+
+    void await(Screen screen) throws InterruptedException {
+        if (due.isEmpty() || due.equals(awaited)) {
+            return;
+        }
+        if (!due.get().isDone()) {
+            screen.busy("waiting for the servers to recover from the last check");
+        }
+        Optional<String> failure = due.get().await();
+        awaited = due;
+        screen.idle();
+        failure.ifPresent(why -> screen.show(Page.of(Span.warning(Message.of(
+                "The servers did not recover from the last check. Its result still counts, and /reset starts new servers. The cause: {0}",
+                why)))));
+    }
+}
