@@ -6,11 +6,14 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.kit.Drill;
 import quorumbook.labs.observe.ClusterWatch;
 import quorumbook.repl.i18n.AnswerWords;
 import quorumbook.repl.page.Page;
@@ -32,6 +35,7 @@ public final class SessionHost implements AutoCloseable {
     private volatile Optional<Clusters> clusters = Optional.empty();
     private volatile CheckListener checkListener = CheckListener.NONE;
     private volatile boolean keepsSpare;
+    private volatile Supplier<Optional<Lab>> nextLab = Optional::empty;
 
     // Only the preparing thread uses it.
     private Optional<ClusterWatch> subscribed = Optional.empty();
@@ -78,14 +82,36 @@ public final class SessionHost implements AutoCloseable {
         return checkListener;
     }
 
-    /** From now on, starts a second cluster after a check that leaves the first unusable for another attempt. */
+    /**
+     * From now on, starts a second cluster after a check if the next attempt cannot use the first. After a pass, that attempt is
+     * expected at the {@linkplain #setNextLab next lab}, and otherwise at the same one.
+     */
     public void keepSpareCluster() {
         keepsSpare = true;
     }
 
+    /** @param next is called after a pass, on the thread that runs the input */
+    public void setNextLab(Supplier<Optional<Lab>> next) {
+        nextLab = next;
+    }
+
+    void beforeCheck() {
+        changeSpare(Clusters::cancelStartAhead);
+    }
+
     void afterCheck() {
-        if (keepsSpare) {
-            clusters.ifPresent(Clusters::spareIfNotReusable);
+        active.flatMap(each -> each.session().latestReport())
+                .filter(report -> keepsSpare && report.outcome() == Verdict.Outcome.PASS)
+                .flatMap(passed -> nextLab.get())
+                .ifPresentOrElse(
+                        next -> changeSpare(own -> own.startAhead(next, next instanceof Drill)),
+                        () -> changeSpare(Clusters::spareIfNotReusable));
+    }
+
+    /** In the background, since an earlier spare may have to end first, but before the next session's preparation. */
+    private void changeSpare(Consumer<Clusters> change) {
+        if (keepsSpare && !preparing.isShutdown()) {
+            preparing.execute(() -> clusters.ifPresent(change));
         }
     }
 
@@ -96,6 +122,9 @@ public final class SessionHost implements AutoCloseable {
                 .isPresent();
         interpreters.disconnect();
         deactivate();
+        if (lab.isEmpty()) {
+            changeSpare(Clusters::dropSpare);
+        }
         Optional<ClusterPreparation> preparation = lab.map(each -> ClusterPreparation.begin(
                 each, seed, source(session, lastFailed || session.needsNewServers()), preparing));
         preparation.ifPresent(each -> each.onFailure(message -> screen.happened(Page.of(Span.bad(message)))));

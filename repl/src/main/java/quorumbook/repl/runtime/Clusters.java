@@ -36,6 +36,9 @@ public final class Clusters implements AutoCloseable {
     /** What ends a cluster that was given up for a spare one. */
     private Optional<Thread> ending = Optional.empty();
 
+    /** The shape that {@link #startAhead} has asked for during this attempt. */
+    private Optional<ClusterSpec> ahead = Optional.empty();
+
     private boolean looksAhead;
     private volatile boolean ended;
 
@@ -65,7 +68,11 @@ public final class Clusters implements AutoCloseable {
      */
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
         refuseWhatCannotBeDone(lab);
-        boolean fits = last.isPresent() && last.get().cluster().spec().equals(lab.cluster(lab.given(seed)));
+        ClusterSpec shape = lab.cluster(lab.given(seed));
+        if (!spare.has(shape)) {
+            spare.close();
+        }
+        boolean fits = last.isPresent() && last.get().cluster().spec().equals(shape);
         if (fits && (looksAhead || !spare.isReady())) {
             progress.phase("cleaning the cluster");
             ResetResult result = Reset.clean(last.get().bench());
@@ -109,6 +116,7 @@ public final class Clusters implements AutoCloseable {
 
     private Attempt remembered(Attempt attempt) {
         last = Optional.of(attempt);
+        ahead = Optional.empty();
         return attempt;
     }
 
@@ -125,12 +133,17 @@ public final class Clusters implements AutoCloseable {
             throw new ClusterException("The workbook is closing.");
         }
         try {
+            if (spare.has(shape) && recovery.isEmpty()) {
+                // While the spare is awaited, the old servers must not be shown as those of the new attempt.
+                dropMeanwhile();
+            }
             Optional<Cluster> ready = spare.take(shape, progress);
             if (ready.isPresent()) {
-                recovery.ifPresentOrElse(this::recoverMeanwhile, this::dropMeanwhile);
+                recovery.ifPresent(this::recoverMeanwhile);
                 watch(ready.get());
             } else {
                 drop();
+                ending.ifPresent(Clusters::await);
                 backend.bringUp(shape, run, READY, progress, this::watch);
             }
             return live.orElseThrow();
@@ -157,6 +170,34 @@ public final class Clusters implements AutoCloseable {
      */
     public synchronized void spareIfNotReusable() {
         last.filter(Clusters::isNotReusable).ifPresent(this::spareFor);
+    }
+
+    /**
+     * Starts that lab's servers in the background, unless the cluster in use can be cleaned for it or memory is short. They end
+     * when an attempt on another shape begins.
+     *
+     * @param onNewServers whether its attempt will begin with {@link #beginFresh}
+     */
+    public synchronized void startAhead(Lab next, boolean onNewServers) {
+        ClusterSpec shape = next.cluster();
+        boolean reusesCluster = !onNewServers
+                && last.filter(attempt -> attempt.cluster().spec().equals(shape) && !isNotReusable(attempt))
+                        .isPresent();
+        if (!ended && !reusesCluster && refusal(next).isEmpty()) {
+            ahead = Optional.of(shape);
+            spare.want(shape, cluster -> warm(next, cluster));
+        }
+    }
+
+    /** Ends those servers if they are still starting, so that they take no processor time from a check. */
+    public synchronized void cancelStartAhead() {
+        if (ahead.filter(spare::has).isPresent() && !spare.isReady()) {
+            spare.close();
+        }
+    }
+
+    public synchronized void dropSpare() {
+        spare.close();
     }
 
     /**

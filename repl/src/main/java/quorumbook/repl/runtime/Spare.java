@@ -24,7 +24,7 @@ import quorumbook.labs.reset.BrokerRecovery;
 import quorumbook.labs.reset.ResetResult;
 
 /**
- * A second cluster, brought up or recovered in the background while the first one is in use and can be of no use for another
+ * A second cluster, brought up or recovered in the background while the first one is in use and cannot serve the next
  * attempt. At most one at a time; it belongs to whoever takes it. Guarded by itself.
  */
 final class Spare implements AutoCloseable {
@@ -46,7 +46,7 @@ final class Spare implements AutoCloseable {
     }
 
     /** One that is being brought up, or is ready. */
-    private record Making(ClusterSpec shape, FutureTask<Made> made, Thread thread) {}
+    private record Making(ClusterSpec shape, FutureTask<Made> made, Thread thread, RelayedProgress progress) {}
 
     /** One that is ready, and when it was seen to be. */
     private record Made(Cluster cluster, Instant seen) {}
@@ -59,7 +59,7 @@ final class Spare implements AutoCloseable {
 
     /** Begins to bring up one of that shape, unless it is there already, or the machine has no memory for it. */
     synchronized void want(ClusterSpec shape, Warming warming) {
-        if (making.filter(each -> each.shape().equals(shape)).isPresent()) {
+        if (has(shape)) {
             return;
         }
         close();
@@ -67,13 +67,15 @@ final class Spare implements AutoCloseable {
         if (shape instanceof HandInstalled || !Room.isThereFor(shape)) {
             return;
         }
-        make(shape, () -> brandNew(shape, warming));
+        RelayedProgress progress = new RelayedProgress();
+        make(shape, progress, () -> brandNew(shape, warming, progress));
     }
 
     /** Begins to make one of a cluster that was used, which is ours from now on. If that fails a new one takes its place. */
     synchronized void recover(Cluster used, BrokerRecovery recovery, Warming warming) {
         close();
-        make(used.spec(), () -> {
+        RelayedProgress progress = new RelayedProgress();
+        make(used.spec(), progress, () -> {
             try {
                 return warmed(used, cluster -> {
                     if (recovery.recover() instanceof ResetResult.NotReusable refused) {
@@ -86,19 +88,19 @@ final class Spare implements AutoCloseable {
                     throw e;
                 }
                 LOG.warn("a new spare is started, since the old cluster is not recovered: {}", e.toString());
-                return brandNew(used.spec(), warming);
+                return brandNew(used.spec(), warming, progress);
             }
         });
     }
 
-    private Cluster brandNew(ClusterSpec shape, Warming warming) throws Exception {
-        return warmed(backend.bringUp(shape, run, READY, Progress.silent(), launched -> {}), warming);
+    private Cluster brandNew(ClusterSpec shape, Warming warming, Progress progress) throws Exception {
+        return warmed(backend.bringUp(shape, run, READY, progress, launched -> {}), warming);
     }
 
-    private void make(ClusterSpec shape, Callable<Cluster> how) {
+    private void make(ClusterSpec shape, RelayedProgress progress, Callable<Cluster> how) {
         FutureTask<Made> made = new FutureTask<>(() -> new Made(how.call(), clock.instant()));
         Thread thread = DaemonThreads.unstarted("quorumbook-spare", made);
-        making = Optional.of(new Making(shape, made, thread));
+        making = Optional.of(new Making(shape, made, thread, progress));
         thread.start();
     }
 
@@ -114,11 +116,12 @@ final class Spare implements AutoCloseable {
 
     /** The spare of that shape, waited for if need be; empty if there is none, or if it is not as a new one is. */
     synchronized Optional<Cluster> take(ClusterSpec shape, Progress progress) {
-        if (making.filter(each -> each.shape().equals(shape)).isEmpty()) {
+        if (!has(shape)) {
             close();
             return Optional.empty();
         }
         progress.phase("waiting for the spare servers");
+        making.get().progress().relayTo(progress);
         try {
             Made made = making.get().made().get();
             making = Optional.empty();
@@ -135,6 +138,11 @@ final class Spare implements AutoCloseable {
             close();
         }
         return Optional.empty();
+    }
+
+    /** Whether one of that shape is starting or ready. */
+    boolean has(ClusterSpec shape) {
+        return making.filter(each -> each.shape().equals(shape)).isPresent();
     }
 
     boolean isReady() {
@@ -173,6 +181,14 @@ final class Spare implements AutoCloseable {
         // Its own wait ends then, and what it has started with it; cancelling the task would lose sight of both.
         given.thread().interrupt();
         boolean interrupted = Thread.interrupted();
+        // A learner who moves on once more interrupts this wait, and nobody else would end these servers.
+        while (given.thread().isAlive()) {
+            try {
+                given.thread().join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
         try {
             given.made().get().cluster().close();
         } catch (ExecutionException | CancellationException e) {

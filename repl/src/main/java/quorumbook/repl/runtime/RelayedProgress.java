@@ -1,0 +1,30 @@
+package quorumbook.repl.runtime;
+
+import java.util.function.Consumer;
+import quorumbook.labs.cluster.Progress;
+
+/** The progress of background work. Whoever begins to wait for that work sees its current phase, and can skip a download. */
+final class RelayedProgress implements Progress {
+    private Progress listener = Progress.silent();
+    private Consumer<Progress> latest = any -> {};
+
+    synchronized void relayTo(Progress waiting) {
+        listener = waiting;
+        latest.accept(waiting);
+    }
+
+    @Override
+    public void phase(String words) {
+        relay(each -> each.phase(words));
+    }
+
+    @Override
+    public void skippable(String words, Runnable skip) {
+        relay(each -> each.skippable(words, skip));
+    }
+
+    private synchronized void relay(Consumer<Progress> report) {
+        latest = report;
+        report.accept(listener);
+    }
+}
