@@ -184,6 +184,7 @@ public final class Attempt implements AutoCloseable {
 
     /** Looks and judges. Whatever goes wrong on our side makes verdicts unknown, never a fail and never a pass. */
     public Report check() throws InterruptedException {
+        CleanUp.awaitLatest(bench);
         try {
             return Report.of(lab, lab.trial(bench));
         } catch (InterruptedException e) {
@@ -198,6 +199,8 @@ public final class Attempt implements AutoCloseable {
                     .map(check -> new Report.Judged(check, verdict))
                     .toList();
             return new Report(lab.id(), given().seed(), judged, bench.history());
+        } finally {
+            CleanUp.latest(bench).ifPresent(CleanUp::start);
         }
     }
 

@@ -37,6 +37,7 @@ public final class AttemptSession {
     private final SessionListener listener;
     private final Chronicle chronicle = new Chronicle();
     private final TypedLines typed = new TypedLines();
+    private final CleanUpWait cleanUp = new CleanUpWait();
     private volatile boolean started;
     private volatile Optional<Report> latestReport = Optional.empty();
     private volatile Optional<String> infrastructureFailure = Optional.empty();
@@ -113,6 +114,7 @@ public final class AttemptSession {
         Attempt ready = host.preparation(this)
                 .orElseThrow(() -> new ClusterException("This attempt has ended."))
                 .ready(screen());
+        cleanUp.await(screen());
         interpreters().connect(ready);
         listener.beforeUse();
         return ready;
@@ -199,6 +201,7 @@ public final class AttemptSession {
         noteZooKeeperSessions();
         // The grader runs no jobs, and a consumer could take records or partitions from the trial.
         interpreters().tools().jobs().stopAll();
+        host.beforeCheck();
         attempt.bench().findBackground(RunningSystem.class).ifPresent(RunningSystem::close);
         screen().busy("checking");
         attempt.bench().tell(phase -> screen().busy(Message.of("checking: {0}", phase)));
@@ -248,6 +251,7 @@ public final class AttemptSession {
         screen().idle();
         noteZooKeeperSessions();
         lastInputEnd = Instant.now();
+        attemptNow().ifPresent(cleanUp::inputEnded);
         listener.inputEnded();
     }
 

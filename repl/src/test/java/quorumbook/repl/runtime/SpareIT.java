@@ -19,11 +19,14 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.CleanUp;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
@@ -40,6 +43,7 @@ class SpareIT {
     Path folder;
 
     private final Lab lab = Catalogue.of(LabId.of("zookeeper/tree"));
+    private final Lab onAnEnsemble = Catalogue.of(LabId.of("zookeeper/first-start"));
     private Program program;
     private Clusters clusters;
 
@@ -96,6 +100,45 @@ class SpareIT {
         clusters.beginFresh(lab, 3, phases::add);
 
         assertThat(phases).isNotEmpty().doesNotContain("waiting for the spare servers");
+    }
+
+    @Test
+    void theNextLabGetsTheServersThatWereStartedAhead() throws Exception {
+        clusters.begin(onAnEnsemble, 1, Progress.silent());
+        clusters.startAhead(lab, false);
+        assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
+        List<ProcessHandle> startedAhead = servers();
+
+        clusters.cancelStartAhead();
+        clusters.begin(lab, 2, Progress.silent());
+
+        assertThat(servers()).hasSize(1).isEqualTo(startedAhead);
+    }
+
+    @Test
+    void serversThatWereStartedAheadEndWhenTheLearnerGoesElsewhere() throws Exception {
+        Cluster first = clusters.begin(lab, 1, Progress.silent()).cluster();
+        clusters.startAhead(onAnEnsemble, false);
+        assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
+
+        assertThat(clusters.begin(lab, 2, Progress.silent()).cluster()).isSameAs(first);
+        assertThat(clusterFolders()).isEqualTo(1);
+    }
+
+    @Test
+    void aCheckWaitsForTheLastCleanUpAndAResetDistrustsAFailedOne() throws Exception {
+        Attempt attempt = clusters.begin(lab, 1, Progress.silent());
+        List<String> steps = new CopyOnWriteArrayList<>();
+        CleanUp.afterVerdict(attempt.bench(), () -> steps.add("first"));
+        CleanUp.afterVerdict(attempt.bench(), () -> {
+            steps.add("second");
+            throw new ClusterException("zk1 is not back.");
+        });
+
+        assertThat(attempt.check().outcome()).isEqualTo(Verdict.Outcome.FAIL);
+        assertThat(steps).containsExactly("first", "second");
+        assertThat(CleanUp.awaitLatest(attempt.bench())).contains("zk1 is not back.");
+        assertThat(clusters.begin(lab, 2, Progress.silent()).cluster()).isNotSameAs(attempt.cluster());
     }
 
     @Test
