@@ -46,6 +46,7 @@ public final class LessonNavigator {
         this.seeds = seeds;
         this.current =
                 new OpenLesson(book.lesson(book.syllabus().first()), Optional.empty(), 0, 0, host, data, () -> {});
+        host.setNextLab(() -> nearestOnPath(book.syllabus()::next).flatMap(book::servers));
     }
 
     OpenLesson current() {
