@@ -68,6 +68,7 @@ public final class Comparison {
         }
         contests.add(new Mixed(program, book));
         contests.add(new WebUpdates(program, book));
+        contests.add(new NextLesson(program, book));
         for (Lab lab : Catalogue.labs()) {
             if (!Grades.keepsServers(lab)) {
                 contests.add(new FaultExercise(program, book, lab));
