@@ -82,6 +82,7 @@ final class QuorumScript {
             trial.during(
                     new Fault.Crash(active), () -> withoutQuorum(before.leader().orElseThrow()));
         });
+        trial.phase("all nodes come back");
         CleanUp.afterVerdict(bench, this::awaitRecovery);
     }
 
