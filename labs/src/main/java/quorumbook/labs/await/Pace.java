@@ -71,12 +71,19 @@ public final class Pace {
 
     /** Accounts for the time until now, with a recent sample that another wait has taken in that time, or else with a new one. */
     public void sample() {
-        Optional<Sample> shared = latest.get()
-                .filter(other -> other.ended() - last > 0 && clocks.nanos() - other.ended() < BETWEEN_SAMPLES / 2);
-        Sample sample =
-                shared.map(other -> new Sample(clocks.nanos(), other.share())).orElseGet(this::measure);
+        Sample sample = sharedOrNew();
         spared += sample.share() * Math.min(sample.ended() - last, VALID);
         last = sample.ended();
+    }
+
+    /** Threads that measured at the same time would mostly measure each other. */
+    private Sample sharedOrNew() {
+        synchronized (latest) {
+            return latest.get()
+                    .filter(other -> other.ended() - last > 0 && clocks.nanos() - other.ended() < BETWEEN_SAMPLES / 2)
+                    .map(other -> new Sample(clocks.nanos(), other.share()))
+                    .orElseGet(this::measure);
+        }
     }
 
     /** Computes for 20 ms, or for as much of that as it comes to within a second. */

@@ -68,9 +68,7 @@ final class CheckLoop implements Contest {
 
     @Override
     public Optional<String> hindrance() {
-        return book.answer(LessonId.of("zookeeper/lock")).isEmpty()
-                ? Optional.of("needs the answers, which this package does not have")
-                : new StartUp(program, "").hindrance();
+        return TimedPrompt.hindrance(program, book);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package quorumbook.repl.cli.bench;
 
+import quorumbook.repl.grading.prove.AnswerFolder;
+import quorumbook.repl.grading.prove.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,12 +25,10 @@ final class NextLesson implements Contest {
             "next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
     private static final LessonId SOLVED = LessonId.parse("kafka/first-client").orElseThrow();
     private static final Duration READING = Duration.ofSeconds(10);
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Program program;
     private final Book book;
-    private final Optional<Path> baseline = Optional.ofNullable(System.getProperty("quorumbook.bench.baseline"))
-            .map(folder -> Path.of(folder).toAbsolutePath());
+    private final Optional<Path> baseline = TimedPrompt.baseline();
 
     NextLesson(Program program, Book book) {
         this.program = program;
@@ -47,7 +47,7 @@ final class NextLesson implements Contest {
 
     @Override
     public Optional<String> hindrance() {
-        return new StartUp(program, "").hindrance();
+        return TimedPrompt.hindrance(program, book);
     }
 
     @Override
@@ -67,37 +67,24 @@ final class NextLesson implements Contest {
     }
 
     private Map<String, Double> measure(Path home) throws IOException, InterruptedException, TimeoutException {
-        Path data = Files.createTempDirectory(Files.createDirectories(program.run().folder()), "next-lesson");
-        Map<String, String> environment = Map.of(
-                "JAVA_HOME", System.getProperty("java.home"),
-                "TERM", "xterm-256color",
-                "QUORUMBOOK_LANG", "en",
-                "QUORUMBOOK_RUNTIME", program.chosen().backend().name(),
-                "QUORUMBOOK_DATA", data.toString(),
-                "QUORUMBOOK_STATE", program.places().state().toString());
-        try (PseudoTerminal terminal =
-                PseudoTerminal.start(List.of(home.resolve("quorumbook").toString()), environment, home)) {
-            terminal.await(Pattern.compile("first-steps> "), TIMEOUT);
+        Answer answer = new AnswerFolder(book.answers(SOLVED), book)
+                .answers(book.lab(SOLVED).orElseThrow())
+                .get(0);
+        try (TimedPrompt prompt = TimedPrompt.start(program, home, answer)) {
+            prompt.await("first-client> ");
             // From the last part, /next leaves the lesson.
-            enter(terminal, "/goto " + SOLVED + " " + Step.of(book.lesson(SOLVED)).size(), "first-client> ");
-            enter(terminal, "/open answers/" + SOLVED + "/answer.jsh", "(?s)method readAll.*first-client> ");
-            enter(terminal, "/check", "Solved\\.");
+            prompt.enter("/goto " + SOLVED + " " + Step.of(book.lesson(SOLVED)).size());
+            prompt.load(answer);
+            prompt.enter("/check");
+            prompt.await("Solved\\.");
             Eventually.pause(READING, "the learner reads");
 
-            long begun = System.nanoTime();
-            enter(terminal, "/next", "topics-and-order> ");
+            prompt.enter("/next");
+            double untilTheText = prompt.await("topics-and-order> ");
             // A prediction waits for the servers, but not for a JVM of the learner's.
-            enter(terminal, "/predict order-within partition", "Locked in");
-            double seconds = Unit.SECONDS.of(System.nanoTime() - begun);
-            terminal.type("/exit\r");
-            return Map.of(NEXT.name(), seconds);
+            prompt.enter("/predict order-within partition");
+            return Map.of(NEXT.name(), untilTheText + prompt.await("Locked in"));
         }
-    }
-
-    private static void enter(PseudoTerminal terminal, String line, String reply)
-            throws IOException, InterruptedException, TimeoutException {
-        terminal.type(line + "\r");
-        terminal.await(Pattern.compile(reply), TIMEOUT);
     }
 
     /** The data folders are deleted with the run's folder. */

@@ -1,5 +1,7 @@
 package quorumbook.repl.cli.bench;
 
+import quorumbook.repl.course.Book;
+import quorumbook.lessons.LessonId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,12 @@ final class TimedPrompt implements AutoCloseable {
     static Optional<Path> baseline() {
         return Optional.ofNullable(System.getProperty("quorumbook.bench.baseline"))
                 .map(folder -> Path.of(folder).toAbsolutePath());
+    }
+
+    static Optional<String> hindrance(Program program, Book book) {
+        return book.answer(LessonId.of("zookeeper/lock")).isEmpty()
+                ? Optional.of("needs the answers, which this package does not have")
+                : new StartUp(program, "").hindrance();
     }
 
     /** Resumes the answer's exercise with the answer's values. The learner's data is deleted with the run's folder. */
