@@ -112,6 +112,17 @@ public final class ConcurrentCalls<I> {
             workers.add(worker);
         }
 
+        public I input() {
+            return input;
+        }
+
+        /** The worker on which it was last started. */
+        public Worker worker() {
+            synchronized (calls) {
+                return workers.get(workers.size() - 1);
+            }
+        }
+
         private Started send(Worker worker) throws NotRunnableException, InterruptedException {
             Supplier<Optional<Event.Called>> ofThisCall = worker.start(call).endOfCurrentCall();
             synchronized (calls) {
@@ -139,15 +150,13 @@ public final class ConcurrentCalls<I> {
 
         /** Like {@link Worker#awaitReturn}: a call that throws or hangs is a failure. */
         public String awaitReturn() throws InterruptedException {
-            Worker worker;
             synchronized (calls) {
                 if (result.isPresent()) {
                     return result.get();
                 }
                 isAwaited = true;
-                worker = workers.get(workers.size() - 1);
             }
-            String value = worker.awaitReturn();
+            String value = worker().awaitReturn();
             synchronized (calls) {
                 collectResult();
             }

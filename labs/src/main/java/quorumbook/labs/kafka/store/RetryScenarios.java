@@ -38,18 +38,30 @@ final class RetryScenarios {
     static void expectRepeat(Case run, Store store, ConcurrentCalls<StoreCall>.Started call, Worker copy, String value)
             throws Exception {
         String before = call.awaitReturn();
-        expectSameResult(run, before, call.repeatOn(copy).awaitReturn());
+        Worker original = call.worker();
+        String repeated = call.repeatOn(copy).awaitReturn();
+        expectSameResult(run, call.input(), List.of(original, copy), List.of(before, repeated));
         String now = store.call(copy, get("x"));
-        run.expect(now.equals(value), "the repeated call changes nothing, so x stays {0}", "x is {1}", value, now);
+        run.expect(
+                now.equals(value),
+                "the repeated call changes nothing, so x stays {0}",
+                "x is {1} after {2} was repeated on {3}",
+                value,
+                now,
+                call.input(),
+                copy.name());
     }
 
-    private static void expectSameResult(Case run, String first, String second) {
+    private static void expectSameResult(Case run, StoreCall call, List<Worker> copies, List<String> results) {
         run.expect(
-                first.equals(second),
+                results.get(0).equals(results.get(1)),
                 "calls with the same id have the same result",
-                "one returned {0}, and the other {1}",
-                first,
-                second);
+                "{0} returned {1} on {2}, but {3} on {4}",
+                call,
+                results.get(0),
+                copies.get(0).name(),
+                results.get(1),
+                copies.get(1).name());
     }
 
     static void killedInCompare(Case run) throws Exception {
@@ -67,7 +79,7 @@ final class RetryScenarios {
         Store store = Store.of(run, 2);
         StoreCall compare = store.compareAndSet("x", "0", "1");
         List<String> results = store.overlap(compare, compare, store.put("x", "0"));
-        expectSameResult(run, results.get(0), results.get(1));
+        expectSameResult(run, compare, List.of(store.copy(1), store.copy(2)), results);
         store.expect(store.copy(1), get("x"), "0");
     }
 
