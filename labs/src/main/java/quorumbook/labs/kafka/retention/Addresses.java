@@ -1,6 +1,7 @@
 package quorumbook.labs.kafka.retention;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class Addresses {
     static final Note<Long> TOMBSTONE_RETENTION = Note.number("retention of tombstones in ms");
     static final Note<Long> DIRTY_PERCENT = Note.number("percentage of new data that the cleaner waits for");
     static final Note<Long> DELAY = Note.number("delay of the cleaner in ms");
+    static final Note<List<String>> CLEANER = Note.words("settings of the cleaner", ", ");
     static final Note<List<String>> OUTDATED = Note.words("keys with outdated values", ", ");
     static final Note<List<String>> OF_CUSTOMER = Note.words("values of the deleted customer", ", ");
     static final Note<List<String>> LOST = Note.words("customers without their address", ", ");
@@ -66,6 +68,7 @@ final class Addresses {
                 TOMBSTONE_RETENTION, Long.parseLong(TopicProbe.setting(bench.admin(), topic, "delete.retention.ms")));
         trial.note(DIRTY_PERCENT, dirtyPercent(bench, topic));
         trial.note(DELAY, delayMillis(bench, topic));
+        trial.note(CLEANER, cleanerSettings(bench, topic));
         boolean compacts =
                 TopicProbe.setting(bench.admin(), topic, "cleanup.policy").contains("compact");
         writeUntilCleaned(trial, topic, compacts ? TIMEOUT : Duration.ZERO);
@@ -82,6 +85,19 @@ final class Addresses {
                                 .reduce(Optional.empty(), (earlier, later) -> later)
                                 .equals(Optional.of(address(key, MOVES))))
                         .toList());
+    }
+
+    private static List<String> cleanerSettings(Bench bench, String topic) throws Exception {
+        List<String> settings = new ArrayList<>();
+        for (String name : List.of(
+                "cleanup.policy",
+                "segment.ms",
+                "min.cleanable.dirty.ratio",
+                "min.compaction.lag.ms",
+                "max.compaction.lag.ms")) {
+            settings.add(name + "=" + TopicProbe.setting(bench.admin(), topic, name));
+        }
+        return settings;
     }
 
     /** Read from the settings. An experiment cannot show it, because this topic is so small that any new records are half of it. */

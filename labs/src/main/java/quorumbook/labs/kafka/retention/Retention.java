@@ -14,6 +14,7 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.probe.TopicProbe;
 
@@ -88,7 +89,7 @@ public final class Retention extends Exercise {
         if (retention != Clicks.THREE_DAYS) {
             return evidence.expected("{0} has a retention of three days", topic)
                     .see(SETTINGS, topic)
-                    .actual(retention < 0 ? "it deletes no records by age" : "its retention is {0} ms", retention);
+                    .actual(retention < 0 ? "it deletes no records by age" : "it has retention.ms={0}", retention);
         }
         return evidence.get(Clicks.FIRST) == Clicks.FIRST_KEPT
                 ? pass("the segments that are older than three days are gone")
@@ -120,13 +121,13 @@ public final class Retention extends Exercise {
             return evidence.expected("an outdated value disappears from {0} within seconds", topic)
                     .see(SETTINGS, topic)
                     .at(Addresses.OUTDATED)
-                    .actual("these keys still have outdated values: {0}", outdated);
+                    .actual("{0}", withSettings(evidence, Message.of("these keys still have outdated values: {0}", outdated)));
         }
         long dirty = evidence.get(Addresses.DIRTY_PERCENT);
         if (dirty > 10) {
             return evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
                     .see(SETTINGS, topic)
-                    .actual("the cleaner waits until {0}% of it is new", dirty);
+                    .actual("{0}", withSettings(evidence, Message.of("the cleaner waits until {0}% of it is new", dirty)));
         }
         // Earlier releases did not record it.
         long delay = evidence.find(Addresses.DELAY).orElse(0L);
@@ -134,7 +135,14 @@ public final class Retention extends Exercise {
                 ? pass("the cleaner has removed the outdated values")
                 : evidence.expected("an outdated value disappears from {0} within about five seconds", topic)
                         .see(SETTINGS, topic)
-                        .actual("its settings let the cleaner wait {0} ms", delay);
+                        .actual("{0}", withSettings(evidence, Message.of("its settings let the cleaner wait {0} ms", delay)));
+    }
+
+    /** Earlier releases did not record the settings. */
+    private static String withSettings(Evidence evidence, String finding) {
+        return evidence.find(Addresses.CLEANER)
+                .map(settings -> Message.of("{0}; the topic has {1}", finding, settings))
+                .orElse(finding);
     }
 
     private static Verdict deleted(Evidence evidence) {
@@ -143,7 +151,7 @@ public final class Retention extends Exercise {
         if (kept < Duration.ofHours(1).toMillis()) {
             return evidence.expected("a consumer that is an hour behind learns of the deletion")
                     .see(SETTINGS, topic)
-                    .actual("the cleaner removes a tombstone after {0} ms", kept);
+                    .actual("the cleaner removes a tombstone after delete.retention.ms={0}", kept);
         }
         List<String> values = evidence.get(Addresses.OF_CUSTOMER);
         return values.equals(List.of(Addresses.TOMBSTONE))

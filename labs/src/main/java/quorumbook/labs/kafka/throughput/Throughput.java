@@ -149,9 +149,8 @@ public final class Throughput extends Exercise {
     }
 
     private static Verdict allowed(Evidence evidence) {
-        Evidence phase = evidence.phase(SETTINGS);
         for (String method : METHODS) {
-            Event.Called call = require(phase.calls(method).stream().findFirst(), "{0}() was not called", method);
+            Event.Called call = callOf(evidence, method);
             Optional<String> objection = Tuning.parse(call.value()).objection();
             if (objection.isPresent()) {
                 return evidence.expected("{0}() returns only settings that the lesson lists", method)
@@ -200,7 +199,17 @@ public final class Throughput extends Exercise {
                 Measurement.grouped(goal));
         return phase.expected("at least {0} records/s on this machine", Measurement.grouped(goal))
                 .see("/edit")
-                .actual("forThroughput() reached {0} records/s", Measurement.grouped(yours));
+                .actual(
+                        "forThroughput() reached {0} records/s with {1}",
+                        Measurement.grouped(yours), settings(evidence, "forThroughput"));
+    }
+
+    private static String settings(Evidence evidence, String method) {
+        return Tuning.parse(callOf(evidence, method).value()).describe();
+    }
+
+    private static Event.Called callOf(Evidence evidence, String method) {
+        return require(evidence.phase(SETTINGS).calls(method).stream().findFirst(), "{0}() was not called", method);
     }
 
     /** The default linger.ms puts 5 ms between the two baselines, and the goal is half-way. */
@@ -219,6 +228,8 @@ public final class Throughput extends Exercise {
                         Measurement.millis(yours), Measurement.millis(goal))
                 : phase.expected("a median of at most {0} ms on this machine", Measurement.millis(goal))
                         .see("/edit")
-                        .actual("with forLatency() a record took {0} ms", Measurement.millis(yours));
+                        .actual(
+                                "with forLatency() a record took {0} ms; the producer had {1}",
+                                Measurement.millis(yours), settings(evidence, "forLatency"));
     }
 }

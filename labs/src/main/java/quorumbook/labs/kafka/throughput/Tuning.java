@@ -3,7 +3,9 @@ package quorumbook.labs.kafka.throughput;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 
 /**
  * The producer settings that a learner may choose. The producer runs in our JVM, so only these keys and values ever reach it: other
@@ -13,6 +15,9 @@ record Tuning(Map<String, String> settings) {
     static final Tuning DEFAULTS = new Tuning(Map.of());
     static final Tuning BATCHING = new Tuning(Map.of("batch.size", "524288", "linger.ms", "20"));
     static final Tuning IMMEDIATE = new Tuning(Map.of("linger.ms", "0"));
+
+    /** Kafka's own values, since a check may not use the client. */
+    static final Map<String, Object> BATCHING_DEFAULTS = Map.of("batch.size", 16_384, "linger.ms", 5L);
 
     private static final Map<String, Range> RANGES = Map.of(
             "batch.size", new Range(0, 1_000_000),
@@ -36,6 +41,16 @@ record Tuning(Map<String, String> settings) {
             }
         }
         return new Tuning(settings);
+    }
+
+    /** Includes the defaults of the two settings that decide how records are batched. */
+    String describe() {
+        return Stream.concat(BATCHING_DEFAULTS.keySet().stream().sorted(), settings.keySet().stream())
+                .distinct()
+                .map(name -> settings.containsKey(name)
+                        ? name + "=" + settings.get(name)
+                        : Message.of("{0}={1} (default)", name, String.valueOf(BATCHING_DEFAULTS.get(name))))
+                .collect(Texts.joining(", "));
     }
 
     /** Why the lab does not run it, if so. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,11 @@ class ThroughputTest {
     })
     void throughputIsJudgedAgainstTheBaselinesOfTheSameTrial(String rates, Outcome expected) {
         assertThat(outcome("throughput-is-high", rates, "7 2 2")).isEqualTo(expected);
+    }
+
+    @Test
+    void theDefaultsThatAFailureShowsAreThoseOfTheClient() {
+        assertThat(ProducerConfig.configDef().defaultValues()).containsAllEntriesOf(Tuning.BATCHING_DEFAULTS);
     }
 
     @Test
