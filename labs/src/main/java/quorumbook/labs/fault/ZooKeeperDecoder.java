@@ -3,7 +3,6 @@ package quorumbook.labs.fault;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,16 +14,20 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.MultiResponse;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.CheckVersionRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataResponse;
+import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.fault.Interceptor.Reply;
+import quorumbook.labs.text.Bytes;
 import quorumbook.labs.text.Texts;
 
 /** Describes ZooKeeper's frames, which begin with their length. */
@@ -88,8 +91,7 @@ final class ZooKeeperDecoder {
                             read(new MultiOperationRecord(), frame, REQUEST_BODY)
                                     .spliterator(),
                             false)
-                    .map(part ->
-                            Texts.of("{0} {1}", OPERATIONS.get(part.getType()), name(String.valueOf(part.getPath()))))
+                    .map(ZooKeeperDecoder::describe)
                     .collect(Collectors.joining(", ", "[", "]"));
             return new ClientRequest(
                     operation, limited(RequestedPaths.of(frame).findFirst().orElse("")), limited(parts), false, kinds);
@@ -103,6 +105,15 @@ final class ZooKeeperDecoder {
         };
         boolean watch = operation.equals("addWatch") || (kinds.contains(RequestKind.READ) && in.readBool("watch"));
         return new ClientRequest(operation, path, details, watch, kinds);
+    }
+
+    private static String describe(Op part) {
+        String text = OPERATIONS.get(part.getType()) + " " + name(String.valueOf(part.getPath()));
+        Record request = part.toRequestRecord();
+        int version = request instanceof CheckVersionRequest check
+                ? check.getVersion()
+                : request instanceof SetDataRequest write ? write.getVersion() : -1;
+        return version == -1 ? text : text + " v" + version;
     }
 
     static Reply reply(ClientRequest request, byte[] frame) {
@@ -146,14 +157,18 @@ final class ZooKeeperDecoder {
         };
     }
 
-    /** The header of a transaction that failed has no error. */
+    /** The header of a transaction that failed has no error. One that succeeded is shown with the versions that it wrote. */
     private static Reply ofMulti(byte[] frame) throws IOException {
+        StringBuilder text = new StringBuilder(Reply.OK.text());
         for (OpResult result : read(new MultiResponse(), frame, REPLY_BODY)) {
             if (result instanceof OpResult.ErrorResult failed && failed.getErr() != 0) {
                 return error(failed.getErr());
             }
+            if (result instanceof OpResult.SetDataResult written) {
+                text.append(" v").append(written.getStat().getVersion());
+            }
         }
-        return Reply.OK;
+        return new Reply(true, limited(text.toString()));
     }
 
     private static Reply error(int code) {
@@ -173,9 +188,11 @@ final class ZooKeeperDecoder {
         if (data == null) {
             return "null";
         }
-        return data.length > MAX_SHOWN_DATA
-                ? Texts.of("({0} bytes)", data.length)
-                : '"' + new String(data, StandardCharsets.UTF_8) + '"';
+        if (data.length > MAX_SHOWN_DATA) {
+            return Texts.of("({0} bytes)", data.length);
+        }
+        String shown = Bytes.preview(ByteBuffer.wrap(data), MAX_SHOWN_DATA);
+        return Bytes.isText(ByteBuffer.wrap(data)) ? '"' + shown + '"' : shown;
     }
 
     private static String name(String path) {

@@ -293,7 +293,10 @@ public sealed interface Event {
     }
 
     /** A watch event was sent to a worker in a case of a search. */
-    record Notified(Instant at, String worker, String type, String path) implements Event {}
+    record Notified(Instant at, String worker, String type, String path) implements Event {
+        /** The type of the event that tells a client that its session has expired. It has no path. */
+        public static final String EXPIRED = "Expired";
+    }
 
     /** The lab did something in a case of a search. */
     record Intervened(Instant at, Intervention cause, Sentence what) implements Event {}

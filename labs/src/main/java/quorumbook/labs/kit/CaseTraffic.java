@@ -131,6 +131,9 @@ final class CaseTraffic implements Interceptor {
     @Override
     public void connected(Handshake handshake) {
         run.data().addSession(handshake.granted(), worker);
+        if (handshake.isExpiryOf(handshake.asked())) {
+            notified(Event.Notified.EXPIRED, "");
+        }
         activeAt = System.nanoTime();
         reconnecting = false;
     }

@@ -1,10 +1,9 @@
 package quorumbook.labs.observe;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import quorumbook.labs.text.Bytes;
 
 /**
  * One change of a znode, a partition or a committed offset, as a server's log has it.
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param target a path, or a partition such as {@code orders-0}
  * @param number a znode's version, or an offset
  * @param key a record's key, or the group that committed
- * @param value the beginning of the data, read as UTF-8
+ * @param value the beginning of the data, as text or in hexadecimal
  */
 public record Write(Instant at, Kind kind, String client, String target, long number, String key, String value) {
     /** The names are stored in histories. */
@@ -45,10 +44,6 @@ public record Write(Instant at, Kind kind, String client, String target, long nu
     }
 
     static String preview(@Nullable ByteBuffer data) {
-        if (data == null) {
-            return "";
-        }
-        int length = Math.min(data.remaining(), StoredTree.PREVIEW_BYTES);
-        return UTF_8.decode(data.slice().limit(length)) + (length < data.remaining() ? "…" : "");
+        return data == null ? "" : Bytes.preview(data, StoredTree.PREVIEW_BYTES);
     }
 }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A call between the learner's program and a Kafka client, a {@code report}, or a sleep of a second or more. Polls without records
- * are left out.
+ * A call between the learner's program and a Kafka client, a {@code report}, or a sleep of a second or more. Consecutive polls
+ * without records are one call, whose operation is {@link #EMPTY_POLL}.
  *
  * @param operation the method: {@code send}, {@code poll}, {@code commitSync}, {@code consumer.close}, {@code onPartitionsRevoked}
  * @param details its arguments in short; for a poll, the number of records
@@ -24,6 +24,8 @@ public record ClientCall(
         String error,
         List<Item> records,
         Optional<SourceLine> source) {
+    public static final String EMPTY_POLL = "empty poll";
+
     private static final int MAX_RECORDS = 40;
 
     public ClientCall {

@@ -1,7 +1,9 @@
 package quorumbook.labs.search;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -20,18 +22,28 @@ import quorumbook.labs.text.Texts;
 
 /** The steps for what a program asked of its Kafka clients, and for what they told it. */
 final class CallSteps {
+    private static final Duration LONG_WAIT = Duration.ofSeconds(3);
+
     private CallSteps() {}
 
     /** A call has a step where it begins, and another where it fails. */
     static List<Step> of(List<Event.ClientCalled> calls, Instant end) {
         List<Step> steps = new ArrayList<>();
         Set<List<String>> created = new HashSet<>();
+        Set<ClientCall.Item> sent = calls.stream()
+                .filter(each -> each.call().is("send"))
+                .flatMap(each -> each.call().records().stream())
+                .collect(Collectors.toSet());
         for (Event.ClientCalled event : calls) {
             ClientCall call = event.call();
             boolean isFirstClient =
                     call.operation().startsWith("new ") && created.add(List.of(event.worker(), call.operation()));
-            if (!isFirstClient && hasOwnStep(call)) {
-                steps.add(step(event, event.at(), text(call)));
+            if (call.is(ClientCall.EMPTY_POLL)) {
+                if (isLastPoll(event, calls, end)) {
+                    steps.add(step(event, Collections.min(List.of(event.endedAt(), end)), text(call, sent)));
+                }
+            } else if (!isFirstClient && hasOwnStep(call)) {
+                steps.add(step(event, event.at(), text(call, sent)));
             }
             if (call.state() == ClientCall.State.FAILED && !event.endedAt().isAfter(end)) {
                 steps.add(step(event, event.endedAt(), failure(call)));
@@ -39,6 +51,17 @@ final class CallSteps {
         }
         steps.sort(Comparator.comparing(Step::at));
         return steps;
+    }
+
+    /** Empty polls matter if the program stopped polling after them, or if they went on for long until the end. */
+    private static boolean isLastPoll(Event.ClientCalled empty, List<Event.ClientCalled> calls, Instant end) {
+        return calls.stream()
+                .filter(each -> each.worker().equals(empty.worker())
+                        && each.at().isAfter(empty.endedAt())
+                        && each.call().is("poll", "consumer.close"))
+                .findFirst()
+                .map(next -> next.call().is("consumer.close"))
+                .orElseGet(() -> empty.at().plus(LONG_WAIT).isBefore(end));
     }
 
     /** The others are shown by their request or report. */
@@ -64,13 +87,19 @@ final class CallSteps {
         return Step.of(Kind.CALL, event, event.worker(), text).at(at).from(source);
     }
 
-    private static String text(ClientCall call) {
+    /** A record that the program has sent itself is shown with its value, by which a reader finds that send. */
+    private static String text(ClientCall call, Set<ClientCall.Item> sent) {
         if (call.is("poll") && !call.records().isEmpty()) {
-            return Texts.of("poll returned {0}", offsets(call));
+            return call.records().size() == 1 && sent.containsAll(call.records())
+                    ? Texts.of("poll returned {0}: {1}", offsets(call), call.records().get(0).value())
+                    : Texts.of("poll returned {0}", offsets(call));
         }
-        String text = call.is("Thread.sleep")
-                ? "Thread.sleep(" + call.details() + ")"
-                : (call.operation() + " " + call.details()).strip();
+        String text = switch (call.operation()) {
+            case "Thread.sleep" -> "Thread.sleep(" + call.details() + ")";
+            case ClientCall.EMPTY_POLL -> Texts.of("poll returned nothing");
+            case "endOffsets" -> Texts.of("{0} returned {1}", call.operation(), call.details());
+            default -> (call.operation() + " " + call.details()).strip();
+        };
         return call.times() == 1 ? text : Texts.of("{0} (calls from this line: {1})", text, call.times());
     }
 

@@ -28,6 +28,10 @@ final class ClientCalls {
         return calls;
     }
 
+    List<Event.ClientCreated> clients() {
+        return clients;
+    }
+
     Stream<String> settings(String worker, String name) {
         return clients.stream()
                 .filter(each -> each.worker().equals(worker))

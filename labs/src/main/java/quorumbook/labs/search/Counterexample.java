@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
 
 /**
@@ -22,7 +23,7 @@ public record Counterexample(List<Step> steps) {
         REQUEST,
         /** A report, a watch event or the end of a call. */
         PROGRAM,
-        /** A call of a Kafka client, or what the client told the program. Its event is an {@link Event.ClientCalled}. */
+        /** A call of a Kafka client, or what the client told the program. Its event is an {@link Event.Diagnostic}. */
         CALL,
         /** Something that the scenario does in every case. */
         SCENARIO,
@@ -58,6 +59,20 @@ public record Counterexample(List<Step> steps) {
             String note) {
         static Step of(Kind kind, Event event, String worker, String text) {
             return new Step(kind, 0, worker, text, "", Optional.empty(), event, event.at(), Role.NONE, "");
+        }
+
+        boolean isCallOf(String operation) {
+            return event instanceof Event.ClientCalled called && called.call().is(operation);
+        }
+
+        boolean isFailedCall() {
+            return event instanceof Event.ClientCalled called
+                    && called.call().state() == ClientCall.State.FAILED
+                    && at.equals(called.endedAt());
+        }
+
+        boolean isExpiry() {
+            return event instanceof Event.Notified watch && watch.type().equals(Event.Notified.EXPIRED);
         }
 
         Step answered(int nth, String answer) {
@@ -125,7 +140,7 @@ public record Counterexample(List<Step> steps) {
         return cause().isEmpty() && !hasReported && requests < REQUESTS_OF_A_LOOP;
     }
 
-    /** At most so many steps, but never without the cause and the last step. */
+    /** At most so many steps, but never without the cause. */
     public Counterexample shortenedTo(int rows) {
         return steps.size() <= rows ? this : new Counterexample(Shortening.of(steps, rows));
     }

@@ -1,16 +1,20 @@
 package quorumbook.labs.search;
 
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 
 /** Tells which values of the case, such as a record's, occur in what a failure expected and found. */
 record FailureValues(String expected, String actual) {
+    private static final Pattern NAME = Pattern.compile("(?<![\\w-])(?!\\d++(?![\\w-]))\\w[\\w-]*+");
+
     static FailureValues of(Event failure) {
-        // The values of calls that have no order are neither missing nor surplus.
-        if (failure instanceof Event.Violated violation && !violation.expected().equals(ConflictingCalls.EXPECTED)) {
+        if (failure instanceof Event.Violated violation) {
             return new FailureValues(data(violation.expected()), data(violation.actual()));
         }
         return failure instanceof Event.Awaited wait
@@ -24,6 +28,20 @@ record FailureValues(String expected, String actual) {
                 .filter(index -> sentence.template().contains("{" + index + "}"))
                 .mapToObj(sentence.arguments()::get)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** The words and ids in a text. Plain numbers are left out, because they are often equal by chance. */
+    static Set<String> names(String text) {
+        return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+    }
+
+    /** The names in the entries that differ: {@code b} for {@code a=1, b=2} and {@code a=1, b=3}. */
+    Set<String> wrongNames() {
+        return Stream.of((expected + "\n" + actual).split(", |[\\n\\[\\]{}]", -1))
+                .distinct()
+                .filter(this::differsIn)
+                .flatMap(entry -> names(entry).stream())
+                .collect(Collectors.toSet());
     }
 
     boolean isExpected(String value) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
@@ -33,44 +33,52 @@ final class Findings {
     }
 
     static List<Step> addTo(List<Step> steps, Event failure, ClientCalls calls) {
-        return new Findings(steps, FailureValues.of(failure), calls).marked();
+        Findings findings = new Findings(steps, FailureValues.of(failure), calls);
+        // The values of calls that have no order are neither missing nor surplus.
+        boolean hasNoOrder = failure instanceof Event.Violated violation
+                && violation.expected().equals(ConflictingCalls.EXPECTED);
+        return findings.refusedSetting(failure)
+                .map(List::of)
+                .orElseGet(() -> findings.marked(hasNoOrder ? Optional.empty() : findings.cause()));
     }
 
-    private List<Step> marked() {
-        Optional<Cause> cause = new CommitFindings(steps, values, calls)
+    /** A failure that has found only numbers, the first of which is the value of a setting that it names, is about that setting. */
+    private Optional<Step> refusedSetting(Event failure) {
+        if (!(failure instanceof Event.Violated violation) || violation.timeout().isPresent()
+                || !FailureValues.names(values.actual()).isEmpty()) {
+            return Optional.empty();
+        }
+        String text = violation.expected() + " " + violation.actual();
+        return calls.clients().stream()
+                .flatMap(created -> created.client().settings().stream()
+                        .filter(setting -> values.actual().lines().limit(1).anyMatch(setting.value()::equals)
+                                && (values.isExpected(setting.name())
+                                        || text.contains(setting.name() + "=" + setting.value())))
+                        .map(setting -> Step.of(
+                                        Kind.CALL,
+                                        created,
+                                        created.worker(),
+                                        Texts.of("a client is created with {0}={1}", setting.name(), setting.value()))
+                                .from(created.client().source())
+                                .as(Role.CAUSE, Texts.of("this setting fails the check, so no requests are shown"))))
+                .findFirst();
+    }
+
+    private Optional<Cause> cause() {
+        return new CommitFindings(steps, values, calls)
                 .cause()
                 .or(this::repeatedSend)
                 .or(this::missingRead);
-        int lastError = IntStream.range(0, steps.size())
-                .filter(index -> isError(steps.get(index)))
-                .reduce(-1, Math::max);
-        int read = cause.map(found -> lastRead(steps.get(found.index()))).orElse(-1);
-        List<Step> marked = new ArrayList<>();
-        for (int index = 0; index < steps.size(); index++) {
-            Step step = steps.get(index);
-            marked.add(
-                    index == lastError || index == read || isAboutTheFailure(step) ? step.as(Role.RELATED, "") : step);
-        }
+    }
+
+    private List<Step> marked(Optional<Cause> cause) {
+        List<Step> marked = new ArrayList<>(steps);
+        Optional<Integer> read = cause.map(found -> lastRead(steps.get(found.index()))).filter(index -> index >= 0);
+        Stream.concat(Suspects.among(steps, values).stream(), read.stream())
+                .forEach(index -> marked.set(index, steps.get(index).as(Role.RELATED, "")));
         cause.ifPresent(
                 found -> marked.set(found.index(), steps.get(found.index()).as(Role.CAUSE, found.note())));
         return marked;
-    }
-
-    private static boolean isError(Step step) {
-        return step.event() instanceof Event.ClientCalled event
-                && event.call().state() == ClientCall.State.FAILED
-                && step.at().equals(event.endedAt());
-    }
-
-    private boolean isAboutTheFailure(Step step) {
-        if (step.event() instanceof Event.Reported report) {
-            return values.isSurplus(report.value());
-        }
-        if (step.event() instanceof Event.Requested request) {
-            return request.ok() && values.isSurplus(request.path());
-        }
-        return step.event() instanceof Event.ClientCalled event
-                && event.call().records().stream().anyMatch(item -> values.differsIn(item.value()));
     }
 
     /** In a transaction, sending again is how a program recovers. */
@@ -79,7 +87,7 @@ final class Findings {
         for (int index = 0; index < steps.size(); index++) {
             if (steps.get(index).event() instanceof Event.ClientCalled event
                     && event.call().is("send")
-                    && !isError(steps.get(index))
+                    && !steps.get(index).isFailedCall()
                     && !sent.add(List.of(event.worker(), event.call().details()))
                     && values.isExpected(event.call().details())
                     && values.isSurplus(event.call().details())

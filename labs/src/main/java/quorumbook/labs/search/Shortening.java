@@ -1,14 +1,11 @@
 package quorumbook.labs.search;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.search.Counterexample.Kind;
@@ -16,16 +13,12 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Keeps the steps nearest to the cause, to the first two disturbances, to the last related steps and to the end. */
+/** Merges repeated steps, and then keeps those with the most {@link Relevance}. */
 final class Shortening {
-    /** What came earlier than this before the first disturbance is usually the case's set-up. */
-    private static final int MAX_LEAD_IN = 4;
-
-    private static final int MAX_RELATED = 3;
     private static final int MIN_REPEATS = 3;
 
-    /** How much less the neighbours of a related step count than those of the others. */
-    private static final int RELATED_DISTANCE = 4;
+    /** A step may not fit because it needs a gap too, while a later one does. */
+    private static final int CANDIDATES_PER_ROW = 4;
 
     private final List<Step> steps;
 
@@ -92,59 +85,33 @@ final class Shortening {
                 : Optional.empty();
     }
 
-    private List<Integer> indices(Predicate<Step> test) {
-        return IntStream.range(0, steps.size())
-                .filter(index -> test.test(steps.get(index)))
-                .boxed()
-                .toList();
-    }
-
     private List<Step> choose(int rows) {
-        SortedSet<Integer> kept = new TreeSet<>(indices(step -> step.role() == Role.CAUSE));
-        kept.add(steps.size() - 1);
-        List<Integer> disturbances = indices(step -> step.kind() == Kind.DISTURBANCE);
-        List<Integer> scenario = indices(step -> step.kind() == Kind.SCENARIO);
-        // Without a disturbance, what the program has mishandled is most likely the last thing that the lab did.
-        List<Integer> triggers = disturbances.isEmpty() ? last(scenario, 2) : disturbances;
-        List<Integer> anchors =
-                Stream.concat(triggers.stream().limit(2), kept.stream()).toList();
-        List<Integer> related = last(indices(step -> step.role() == Role.RELATED), MAX_RELATED);
-        int setUp = disturbances.isEmpty() ? 0 : disturbances.get(0) - MAX_LEAD_IN;
-        List<Integer> candidates = IntStream.range(0, steps.size())
-                .boxed()
-                .sorted(Comparator.comparing((Integer index) -> index < setUp && !related.contains(index))
-                        .thenComparingInt(index ->
-                                Math.min(distance(anchors, index), 1 + RELATED_DISTANCE * distance(related, index))))
-                .toList();
-        for (int index : candidates) {
-            if (kept.add(index) && withGaps(kept).size() > rows) {
+        SortedSet<Integer> kept = new TreeSet<>();
+        IntStream.range(0, steps.size())
+                .filter(index -> steps.get(index).role() == Role.CAUSE)
+                .forEach(kept::add);
+        for (int index : Relevance.nearest(steps, CANDIDATES_PER_ROW * rows)) {
+            if (kept.add(index) && kept.size() > 1 && withGaps(kept).size() > rows) {
                 kept.remove(index);
             }
         }
         return withGaps(kept);
     }
 
-    private static List<Integer> last(List<Integer> indices, int count) {
-        return indices.subList(Math.max(0, indices.size() - count), indices.size());
-    }
-
-    private int distance(List<Integer> anchors, int index) {
-        return anchors.stream()
-                .mapToInt(anchor -> Math.abs(anchor - index))
-                .min()
-                .orElse(steps.size());
-    }
-
     private List<Step> withGaps(SortedSet<Integer> kept) {
         List<Step> shown = new ArrayList<>();
         int next = kept.first();
         for (int index : kept) {
-            List<Step> skipped = steps.subList(next, index);
-            shown.addAll(skipped.size() < 2 ? skipped : List.of(gap(skipped)));
+            shown.addAll(folded(steps.subList(next, index)));
             shown.add(steps.get(index));
             next = index + 1;
         }
+        shown.addAll(folded(steps.subList(next, steps.size())));
         return shown;
+    }
+
+    private static List<Step> folded(List<Step> skipped) {
+        return skipped.size() < 2 ? skipped : List.of(gap(skipped));
     }
 
     private static Step gap(List<Step> skipped) {

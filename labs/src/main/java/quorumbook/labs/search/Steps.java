@@ -44,7 +44,18 @@ public final class Steps {
             steps.add(located(step, calls));
         }
         steps.addAll(waiting);
-        return steps;
+        return steps.stream()
+                .map(step -> step.isExpiry() && !isFollowedByRequest(step, steps)
+                        ? step.saying(Texts.of("watch event Expired; no request follows"))
+                        : step)
+                .toList();
+    }
+
+    private static boolean isFollowedByRequest(Step step, List<Step> steps) {
+        return steps.stream()
+                .anyMatch(other -> other.kind() == Kind.REQUEST
+                        && other.worker().equals(step.worker())
+                        && other.at().isAfter(step.at()));
     }
 
     private static Step located(Step step, ClientCalls calls) {
@@ -71,7 +82,7 @@ public final class Steps {
 
     private static Optional<Step> ofProgram(Event event) {
         if (event instanceof Event.Notified watch) {
-            return step(event, watch.worker(), Sentence.of("watch event {0} {1}", watch.type(), watch.path()));
+            return step(event, watch.worker(), Sentence.of(watch.path().isEmpty() ? "watch event {0}" : "watch event {0} {1}", watch.type(), watch.path()));
         }
         if (event instanceof Event.Reported report) {
             return step(

@@ -35,6 +35,7 @@ public final class WriteTimes {
                 Instant at = replied.orElseGet(() -> shownBy(
                         transaction.get(0),
                         event -> event instanceof Event.Notified watch
+                                && !watch.path().isEmpty()
                                 && transaction.stream()
                                         .anyMatch(write -> write.target().startsWith(watch.path()))));
                 transaction.forEach(write -> placed.add(write.at(at)));

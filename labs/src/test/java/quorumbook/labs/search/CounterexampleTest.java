@@ -60,11 +60,62 @@ class CounterexampleTest {
     }
 
     private Counterexample failWith(String expected, String actual) {
-        events.add(new Event.Awaited(next(), "a", "the result", expected, actual, Optional.empty()));
+        return failAt(new Event.Awaited(next(), "a", "the result", expected, actual, Optional.empty()));
+    }
+
+    private Counterexample failAt(Event end) {
+        events.add(end);
         int failure = events.size() - 1;
         events.addAll(diagnostics);
         return Counterexample.at(new History(Given.from(1).done(), events), List.of(failure))
                 .orElseThrow();
+    }
+
+    private void otherReads() {
+        for (int each = 0; each < 30; each++) {
+            request("a", "exists", "/other" + each, "", "NoNode");
+        }
+    }
+
+    @Test
+    void aShortenedExampleKeepsTheNamedWriteAndWhatItDependsOn() {
+        request("b", "setData", "/epoch", "", "ok");
+        otherReads();
+        request("a", "exists", "/epoch", "", "found v2");
+        otherReads();
+        request("a", "multi", "/jobs/task", "[check epoch v2, create task]", "ok");
+        otherReads();
+
+        assertThat(failWith("", "/jobs/task").shortenedTo(10).steps())
+                .extracting(Step::text)
+                .containsSubsequence("setData /epoch", "exists /epoch", "multi [check epoch v2, create task]");
+    }
+
+    @Test
+    void anEmptyPollIsShownOnlyIfNoRecordsFollow() {
+        call("a", ClientCall.EMPTY_POLL, "", 5);
+        call("a", "endOffsets", "p0=2", 4);
+        poll("a", 0, "r0");
+        call("a", ClientCall.EMPTY_POLL, "", 5);
+        next();
+        call("a", "consumer.close", "", 6);
+
+        assertThat(failWith("x", "y").steps())
+                .extracting(Step::text)
+                .containsExactly("endOffsets returned p0=2", "poll returned p0@0", "poll returned nothing", "consumer.close");
+    }
+
+    @Test
+    void aFailureThatOnlyMentionsASettingKeepsItsSteps() {
+        var retries = new ClientSettings.Setting("retries", "3", ClientSettings.Origin.PROGRAM);
+        diagnostics.add(new Event.ClientCreated(
+                next(), "a", new ClientSettings(ClientSettings.Type.PRODUCER, List.of(retries), Optional.empty())));
+        commit("a", "p0=1");
+        Sentence actual = Sentence.of("with retries={0}, {1} was lost", 3, "r0");
+
+        assertThat(failAt(new Event.Violated(next(), Sentence.of("no loss"), actual, Optional.empty())).steps())
+                .extracting(Step::text)
+                .containsExactly("commit p0=1");
     }
 
     @Test

@@ -5,10 +5,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -18,12 +16,12 @@ import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
-import quorumbook.agent.protocol.ClientActivity;
 import quorumbook.agent.worker.ClientTrace;
 
 /** Takes the place of {@link KafkaConsumer} in a worker, and notes its calls in the {@link ClientTrace}. */
 public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
+    private final PollTrace polls = new PollTrace(trace);
 
     {
         trace.note("new KafkaConsumer", () -> "");
@@ -66,30 +64,29 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
                 .toString();
     }
 
-    /** Notes a poll that returns records or throws, when it has ended. */
-    static <K, V> ConsumerRecords<K, V> poll(ClientTrace trace, Supplier<ConsumerRecords<K, V>> poll) {
-        try {
-            ConsumerRecords<K, V> records = poll.get();
-            if (!records.isEmpty()) {
-                trace.end(
-                        trace.begin("poll", () -> Integer.toString(records.count())),
-                        null,
-                        () -> StreamSupport.stream(records.spliterator(), false)
-                                .limit(ClientActivity.MAX_RECORDS)
-                                .map(each ->
-                                        ClientTrace.item(each.topic(), each.partition(), each.offset(), each.value()))
-                                .toList());
-            }
-            return records;
-        } catch (RuntimeException e) {
-            trace.end(trace.begin("poll", () -> ""), e);
-            throw e;
-        }
+    @Override
+    public ConsumerRecords<K, V> poll(Duration timeout) {
+        return polls.run(() -> super.poll(timeout));
     }
 
     @Override
-    public ConsumerRecords<K, V> poll(Duration timeout) {
-        return poll(trace, () -> super.poll(timeout));
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
+        return noteEnds(super.endOffsets(partitions));
+    }
+
+    @Override
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        return noteEnds(super.endOffsets(partitions, timeout));
+    }
+
+    private Map<TopicPartition, Long> noteEnds(Map<TopicPartition, Long> ends) {
+        trace.note(
+                "endOffsets",
+                () -> ends.entrySet().stream()
+                        .map(each -> "p" + each.getKey().partition() + "=" + each.getValue())
+                        .sorted()
+                        .collect(Collectors.joining(" ")));
+        return ends;
     }
 
     /** A program without a listener gets none, since the client would then wait for it in a rebalance. */

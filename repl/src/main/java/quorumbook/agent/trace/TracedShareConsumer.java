@@ -13,6 +13,7 @@ import quorumbook.agent.worker.ClientTrace;
 /** Takes the place of {@link KafkaShareConsumer} in a worker, and notes its calls in the {@link ClientTrace}. */
 public class TracedShareConsumer<K, V> extends KafkaShareConsumer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
+    private final PollTrace polls = new PollTrace(trace);
 
     {
         trace.note("new KafkaShareConsumer", () -> "");
@@ -36,7 +37,7 @@ public class TracedShareConsumer<K, V> extends KafkaShareConsumer<K, V> {
 
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
-        return TracedConsumer.poll(trace, () -> super.poll(timeout));
+        return polls.run(() -> super.poll(timeout));
     }
 
     @Override

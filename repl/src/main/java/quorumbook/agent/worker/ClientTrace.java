@@ -2,6 +2,7 @@ package quorumbook.agent.worker;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -24,7 +25,7 @@ public final class ClientTrace {
     /** A fetched log is one frame, whose size the sandbox limits. */
     private static final int MAX_ITEMS = 2_500;
 
-    private static final int NOT_TRACED = -1;
+    public static final int NOT_TRACED = -1;
 
     private volatile boolean stopped;
 
@@ -97,22 +98,28 @@ public final class ClientTrace {
                 && last.state() != State.FAILED
                 && !operation.equals("send")
                 && !operation.equals("poll")) {
-            return put(new Call(
-                    id - 1,
-                    last.began(),
-                    now,
-                    last.times() + 1,
-                    operation,
-                    details,
-                    State.PENDING,
-                    "",
-                    List.of(),
-                    callers));
+            return repeat(id - 1);
         }
         stopped |= id == ClientActivity.MAX_CALLS;
         return stopped
                 ? NOT_TRACED
                 : put(new Call(id, now, now, 1, operation, details, State.PENDING, "", List.of(), callers));
+    }
+
+    /** Begins the call with that id once more, and returns the id. */
+    public synchronized int repeat(int id) {
+        Call call = calls.get(id);
+        return put(new Call(
+                id,
+                call.began(),
+                System.nanoTime(),
+                call.times() + 1,
+                call.operation(),
+                call.details(),
+                State.PENDING,
+                "",
+                List.of(),
+                call.callers()));
     }
 
     private int put(Call call) {
@@ -167,12 +174,21 @@ public final class ClientTrace {
     /** The learner's own {@code toString} could throw, or be slow. */
     public static String text(@Nullable Object value) {
         if (value instanceof byte[] bytes) {
-            return text(
-                    new String(bytes, 0, Math.min(bytes.length, ClientActivity.MAX_VALUE + 1), StandardCharsets.UTF_8));
+            return text(decoded(bytes));
         }
         return value == null || value instanceof String || value instanceof Long || value instanceof Integer
                 ? ClientActivity.cut(String.valueOf(value), ClientActivity.MAX_VALUE)
                 : value.getClass().getSimpleName();
+    }
+
+    /** By the rule of the labs' {@code Bytes}, which the agent's class path lacks. A character has up to four bytes. */
+    private static String decoded(byte[] bytes) {
+        int length = Math.min(bytes.length, 4 * (ClientActivity.MAX_VALUE + 1));
+        String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+        boolean isBinary = text.chars()
+                .limit(ClientActivity.MAX_VALUE)
+                .anyMatch(each -> each == 0xFFFD || (Character.isISOControl(each) && "\t\r\n".indexOf(each) < 0));
+        return isBinary ? "0x" + HexFormat.of().formatHex(bytes, 0, length) : text;
     }
 
     synchronized ClientActivity take(List<ClientActivity.ThreadSample> threads) {

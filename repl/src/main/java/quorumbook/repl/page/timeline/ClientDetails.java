@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
@@ -17,13 +18,18 @@ import quorumbook.labs.text.Texts;
 /** The facts about the workers' clients and threads that belong to one failure. */
 final class ClientDetails {
     private final History history;
+    private final List<Event> named;
     private final Event failure;
     private final List<Event.Diagnostic> diagnostics;
 
-    /** @param diagnostics those of the phase that failed */
-    ClientDetails(History history, Event failure, List<Event.Diagnostic> diagnostics) {
+    /**
+     * @param named the events at which the check failed, in their order
+     * @param diagnostics those of the phase that failed
+     */
+    ClientDetails(History history, List<Event> named, List<Event.Diagnostic> diagnostics) {
         this.history = history;
-        this.failure = failure;
+        this.named = named;
+        this.failure = named.get(named.size() - 1);
         this.diagnostics = diagnostics;
     }
 
@@ -46,9 +52,31 @@ final class ClientDetails {
     }
 
     List<String> calls() {
-        return ClientText.summary(all(Event.ClientCalled.class).stream()
+        List<String> summary = ClientText.summary(all(Event.ClientCalled.class).stream()
                 .filter(each -> !each.call().is("report"))
                 .toList());
+        return Stream.concat(reportedSend().stream(), summary.stream()).toList();
+    }
+
+    /** The last send of the first record that the check names as acknowledged. */
+    private Optional<String> reportedSend() {
+        Set<Long> operations = named.stream()
+                .filter(Event.Ended.class::isInstance)
+                .map(event -> ((Event.Ended) event).operation())
+                .collect(Collectors.toSet());
+        return history.all(Event.Invoked.class).stream()
+                .filter(report -> operations.contains(report.operation()))
+                .flatMap(report -> report.request().value().flatMap(value -> sendOf(report.client(), value)).stream())
+                .findFirst();
+    }
+
+    private Optional<String> sendOf(String worker, String value) {
+        return all(Event.ClientCalled.class).stream()
+                .filter(each -> each.worker().equals(worker) && each.call().is("send"))
+                .filter(each -> each.call().details().equals(value)
+                        || each.call().records().stream().anyMatch(item -> item.value().equals(value)))
+                .reduce((earlier, later) -> later)
+                .map(send -> ClientText.reportedSend(send, value));
     }
 
     /** How long the lab waited in vain, if it did. */

@@ -11,8 +11,8 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ClientSettings;
+import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.output.ThreadState;
-import quorumbook.labs.text.Texts;
 
 /** Describes the workers' Kafka clients, their calls and their threads. */
 final class ClientText {
@@ -21,7 +21,7 @@ final class ClientText {
 
     private ClientText() {}
 
-    /** One text for each distinct client. Workers are named if their clients of one type differ. */
+    /** One text for each type of client, in which each setting occurs once. */
     static List<String> settings(List<Event.ClientCreated> clients, Given given) {
         boolean transactional = clients.stream()
                 .anyMatch(each -> each.client().value("transactional.id").isPresent());
@@ -32,28 +32,49 @@ final class ClientText {
         ShortNames names = new ShortNames(clients.stream()
                 .flatMap(each -> each.client().settings().stream())
                 .map(ClientSettings.Setting::value));
-        Map<ClientSettings.Type, Map<String, Event.ClientCreated>> byType = new TreeMap<>();
-        for (Event.ClientCreated each : clients) {
-            List<String> shown = each.client().settings().stream()
+        List<String> texts = new ArrayList<>();
+        for (ClientSettings.Type type : ClientSettings.Type.values()) {
+            List<Event.ClientCreated> ofType = clients.stream()
+                    .filter(each -> each.client().type() == type)
+                    .toList();
+            Map<String, List<Event.ClientCreated>> owners = new TreeMap<>();
+            ofType.forEach(each -> each.client().settings().stream()
                     .filter(setting -> setting.name().equals("group.id")
                             ? groups > 1 || given.values().values().stream().noneMatch(setting.value()::contains)
-                            : isWorthShowing(each.client().type(), setting, transactional))
-                    .map(setting -> describe(setting, names))
-                    .toList();
-            if (!shown.isEmpty() || each.client().type() != ClientSettings.Type.ADMIN) {
-                byType.computeIfAbsent(each.client().type(), type -> new LinkedHashMap<>())
-                        .putIfAbsent(
-                                shown.isEmpty() ? Message.of("the default settings") : Texts.join(", ", shown), each);
+                            : isWorthShowing(type, setting, transactional))
+                    .forEach(setting -> owners.computeIfAbsent(describe(setting, names), any -> new ArrayList<>())
+                            .add(each)));
+            if (!owners.isEmpty()) {
+                texts.add(Message.of(
+                        "{0}: {1}",
+                        name(type),
+                        owners.entrySet().stream()
+                                .map(each -> withOwners(each.getKey(), each.getValue(), ofType))
+                                .toList()));
+            } else if (!ofType.isEmpty() && type != ClientSettings.Type.ADMIN) {
+                texts.add(Message.of("{0}: {1}", name(type), Message.of("the default settings")));
             }
         }
-        List<String> texts = new ArrayList<>();
-        byType.values()
-                .forEach(ofType -> ofType.forEach((text, first) -> texts.add(
-                        ofType.size() == 1
-                                ? Message.of("{0}: {1}", name(first.client().type()), text)
-                                : Message.of(
-                                        "{0} of {1}: {2}", name(first.client().type()), first.worker(), text))));
         return texts;
+    }
+
+    /** Unless all clients have the setting, names the lines that created them, or else their workers. */
+    private static String withOwners(String setting, List<Event.ClientCreated> owners, List<Event.ClientCreated> all) {
+        if (owners.size() == all.size()) {
+            return setting;
+        }
+        List<Integer> lines = owners.stream().map(ClientText::line).distinct().toList();
+        if (!lines.contains(0) && all.stream().filter(each -> lines.contains(line(each))).allMatch(owners::contains)) {
+            return Message.of("{0} (line {1})", setting, lines);
+        }
+        return Message.of(
+                "{0} (in a client of {1})",
+                setting,
+                owners.stream().map(each -> OutputText.worker(each.worker())).distinct().toList());
+    }
+
+    private static int line(Event.ClientCreated created) {
+        return created.client().source().map(SourceLine::line).orElse(0);
     }
 
     /** What the program has changed, and the defaults that lose or skip records unless it does. */
@@ -100,8 +121,23 @@ final class ClientText {
                 .map(call -> Message.of(
                         isPartial && call.times() > 1 ? "at least {0} × {1}" : "{0} × {1}",
                         call.times(),
-                        outcome(call, located(call, call.operation()))))
+                        outcome(call, located(call, call.is(ClientCall.EMPTY_POLL) ? Message.of("empty poll") : call.operation()))))
                 .toList();
+    }
+
+    /** How the send of a record ended, which the worker has reported as acknowledged. */
+    static String reportedSend(Event.ClientCalled send, String value) {
+        String template = switch (send.call().state()) {
+            case OK -> "{0} reported {1} as acknowledged, and its {2} succeeded";
+            case PENDING -> "{0} reported {1} as acknowledged, but its {2} had no result yet";
+            case FAILED -> "{0} reported {1} as acknowledged, but its {2} failed with {3}";
+        };
+        return Message.of(
+                template,
+                OutputText.worker(send.worker()),
+                value,
+                located(send.call(), "send"),
+                send.call().errorType());
     }
 
     static String call(ClientCall call) {

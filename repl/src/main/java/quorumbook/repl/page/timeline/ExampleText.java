@@ -33,7 +33,7 @@ public record ExampleText(List<Line> lines) {
         Optional<Counterexample> example = Counterexample.at(history, failure);
         // A step may take several lines.
         for (int steps = rows; example.isPresent() && steps > 0 && (steps == rows || lines.size() > rows); steps--) {
-            lines = new StepColumns(example.get().shortenedTo(steps).steps()).lines();
+            lines = new StepColumns(example.get(), steps).lines();
         }
         return lines;
     }

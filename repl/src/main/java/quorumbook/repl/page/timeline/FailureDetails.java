@@ -74,7 +74,11 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 .toList();
         ClientDetails clients = new ClientDetails(
                 history,
-                events.get(last),
+                failure.stream()
+                        .filter(index -> index >= 0 && index <= last)
+                        .sorted()
+                        .map(events::get)
+                        .toList(),
                 history.all(Event.Diagnostic.class).stream()
                         .filter(event ->
                                 event.at().isAfter(phaseBegin) && event.at().isBefore(phaseEnd))

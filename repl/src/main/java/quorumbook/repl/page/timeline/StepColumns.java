@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
@@ -20,6 +21,7 @@ final class StepColumns {
     private static final int NUMBER_WIDTH = 5;
     private static final int MAX_WORKER_WIDTH = 14;
     private static final int REPLY_WIDTH = 18;
+    private static final int SHORT_REPLY_WIDTH = 6;
     private static final int MAX_SOURCE_WIDTH = 20;
 
     private final List<Step> steps;
@@ -29,8 +31,8 @@ final class StepColumns {
     private final int width;
     private final int requestWidth;
 
-    StepColumns(List<Step> steps) {
-        this.steps = steps;
+    StepColumns(Counterexample example, int rows) {
+        this.steps = example.shortenedTo(rows).steps();
         this.names = new ShortNames(steps.stream().flatMap(step -> Stream.of(step.text(), step.reply())));
         this.hasSeveralFiles = steps.stream()
                         .flatMap(step -> step.source().stream())
@@ -38,7 +40,7 @@ final class StepColumns {
                         .distinct()
                         .count()
                 > 1;
-        Set<String> workers = steps.stream()
+        Set<String> workers = example.steps().stream()
                 .map(StepColumns::worker)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
@@ -101,7 +103,7 @@ final class StepColumns {
             return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(lead(step)) : width));
         }
         String reply = names.apply(step.reply());
-        String request = withoutItsMiddle(text);
+        String request = fitted(text, reply);
         return Stream.of(padded(request + "  ", requestWidth), request + "  ")
                 .map(column -> (column + reply).stripTrailing())
                 .filter(both -> Columns.of(both) <= width)
@@ -110,8 +112,17 @@ final class StepColumns {
                 .orElse(List.of(request, cut(reply, WIDTH - NUMBER_WIDTH - workerWidth - 2)));
     }
 
+    /** A request that has to be cut anyway also makes room for a short reply. SQL first loses the spaces around its operators. */
+    private String fitted(String request, String reply) {
+        if (Columns.of(request) <= width) {
+            return request;
+        }
+        int forReply = Columns.of(reply) <= SHORT_REPLY_WIDTH ? Columns.of(reply) + 2 : 0;
+        return withoutItsMiddle(request.replaceAll(" ([<>=+]+) ", "$1"), width - forReply);
+    }
+
     /** The end of a request has the znode's name, its number and the watch. */
-    private String withoutItsMiddle(String request) {
+    private static String withoutItsMiddle(String request, int width) {
         if (Columns.of(request) <= width) {
             return request;
         }

@@ -1,0 +1,183 @@
+package quorumbook.labs.search;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Step;
+
+/** Finds the steps that explain a step. The program's variables are unknown, so it follows znodes, records and calls. */
+final class Dependencies {
+    private static final Set<String> READS = Set.of("exists", "getData", "getChildren", "getACL", "sync", "SELECT");
+
+    private final List<Step> steps;
+    private final List<String> workers;
+    private final List<String> topics;
+
+    Dependencies(List<Step> steps) {
+        this.steps = steps;
+        this.workers = steps.stream()
+                .map(Step::worker)
+                .filter(worker -> !worker.isEmpty())
+                .distinct()
+                .toList();
+        this.topics = steps.stream()
+                .flatMap(step -> records(step, "poll").stream())
+                .map(ClientCall.Item::topic)
+                .distinct()
+                .toList();
+    }
+
+    /** A request that has changed something, a send or a report. */
+    static boolean isWrite(Step step) {
+        return step.event() instanceof Event.Requested request
+                ? request.ok() && !isRead(step)
+                : step.event() instanceof Event.Reported || step.isCallOf("send");
+    }
+
+    private static boolean isRead(Step step) {
+        return step.kind() == Kind.REQUEST && READS.contains(step.text().split(" ", 2)[0]);
+    }
+
+    static List<ClientCall.Item> records(Step step, String operation) {
+        return step.event() instanceof Event.ClientCalled event && event.call().is(operation)
+                ? event.call().records()
+                : List.of();
+    }
+
+    /** The call that the lab makes in this step, such as {@code put(r2, x, 1)}; else empty. */
+    static String callIn(Step step) {
+        return step.event() instanceof Event.Intervened lab
+                ? lab.what().arguments().stream()
+                        .filter(argument -> argument.endsWith(")"))
+                        .findFirst()
+                        .orElse("")
+                : "";
+    }
+
+    /** Whether the lab does something other than a call to a worker that is already at work. */
+    boolean interruptsAWorker(int index) {
+        List<String> affected = affectedBy(steps.get(index));
+        return callIn(steps.get(index)).isEmpty() && before(index, other -> affected.contains(other.worker())) >= 0;
+    }
+
+    /** The workers that a step of the lab's is about. */
+    private List<String> affectedBy(Step step) {
+        return step.event() instanceof Event.Intervened
+                ? workers.stream().filter(step.text()::contains).toList()
+                : List.of();
+    }
+
+    IntStream of(int index) {
+        Step step = steps.get(index);
+        Stream<Integer> found = step.event() instanceof Event.Intervened
+                ? affectedBy(step).stream().flatMap(worker -> ofLab(index, worker))
+                : Stream.of(ofZnodes(index), ofRecords(index), ofWrite(index)).flatMap(each -> each);
+        return found.mapToInt(Integer::intValue).filter(each -> each >= 0);
+    }
+
+    /** A call has a result. A fault comes between two steps of a worker. */
+    private Stream<Integer> ofLab(int index, String worker) {
+        Predicate<Step> own = other -> other.worker().equals(worker) && !isNotification(other);
+        return callIn(steps.get(index)).isEmpty()
+                ? Stream.of(before(index, own), after(index, own))
+                : Stream.of(after(index, own.and(other -> other.event() instanceof Event.Called)));
+    }
+
+    private static boolean isNotification(Step step) {
+        return step.event() instanceof Event.Notified || step.text().startsWith("onPartitions");
+    }
+
+    /** The request before a write is usually the test that allowed it. */
+    private Stream<Integer> ofWrite(int index) {
+        Step step = steps.get(index);
+        return step.kind() == Kind.REQUEST && isWrite(step)
+                ? Stream.of(before(index, other -> other.worker().equals(step.worker()) && !isNotification(other)))
+                : Stream.empty();
+    }
+
+    /** A write depends on its worker's last read of each of its znodes, and a read on another worker's last write. */
+    private Stream<Integer> ofZnodes(int index) {
+        Step step = steps.get(index);
+        return znodes(step).stream()
+                .map(name -> before(index, other -> {
+                    boolean isOwn = other.worker().equals(step.worker());
+                    return isRead(step)
+                            ? !isOwn && isWrite(other) && shares(step, other, name)
+                            : isOwn
+                                    && isRead(other)
+                                    && (shares(step, other, name) || FailureValues.names(other.reply()).contains(name));
+                }));
+    }
+
+    private static boolean shares(Step step, Step other, String name) {
+        return isMulti(step) || isMulti(other)
+                ? znodes(other).contains(name) && !other.text().contains("check " + name)
+                : path(step).equals(path(other));
+    }
+
+    private static boolean isMulti(Step step) {
+        return step.event() instanceof Event.Requested request && request.operation().equals("multi");
+    }
+
+    private static String path(Step step) {
+        return step.event() instanceof Event.Requested request
+                ? request.path()
+                : step.event() instanceof Event.Notified watch ? watch.path() : "";
+    }
+
+    /** Without their parents, as the details of a multi have them. */
+    private static List<String> znodes(Step step) {
+        if (step.event() instanceof Event.Requested request && isMulti(step)) {
+            return Stream.of(request.details().split(", ", -1))
+                    .flatMap(part -> Stream.of(part.split("[ \\]]", -1)).skip(1).limit(1))
+                    .toList();
+        }
+        String path = path(step);
+        return path.startsWith("/") ? List.of(path.substring(path.lastIndexOf('/') + 1)) : List.of();
+    }
+
+    /** A poll depends on the send of its records, and on what decided where it began. Another step depends on its worker's last poll of each topic. */
+    private Stream<Integer> ofRecords(int index) {
+        Step step = steps.get(index);
+        List<ClientCall.Item> polled = records(step, "poll");
+        if (step.isCallOf("poll")) {
+            return Stream.concat(
+                    Stream.of(before(index, other -> !Collections.disjoint(records(other, "send"), polled))),
+                    workers.stream()
+                            .map(worker -> before(
+                                    index,
+                                    other -> other.worker().equals(worker)
+                                            && movesStartOf(step, other))));
+        }
+        return topics.stream()
+                .map(topic -> before(
+                        index,
+                        other -> other.worker().equals(step.worker())
+                                && records(other, "poll").stream()
+                                        .anyMatch(item -> item.topic().equals(topic))));
+    }
+
+    private static boolean movesStartOf(Step poll, Step other) {
+        String operation = other.event() instanceof Event.Requested request && request.ok() ? request.operation() : "";
+        boolean handsOver = operation.equals("commit") || other.isCallOf("onPartitionsRevoked");
+        return operation.equals("deleteRecords") || (handsOver && !other.worker().equals(poll.worker()));
+    }
+
+    private int before(int index, Predicate<Step> test) {
+        return first(IntStream.iterate(index - 1, each -> each >= 0, each -> each - 1), test);
+    }
+
+    private int after(int index, Predicate<Step> test) {
+        return first(IntStream.range(index + 1, steps.size()), test);
+    }
+
+    private int first(IntStream indices, Predicate<Step> test) {
+        return indices.filter(each -> test.test(steps.get(each))).findFirst().orElse(-1);
+    }
+}

@@ -1,0 +1,119 @@
+package quorumbook.labs.search;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.search.Counterexample.Kind;
+import quorumbook.labs.search.Counterexample.Role;
+import quorumbook.labs.search.Counterexample.Step;
+
+/**
+ * Orders steps by their shortest distance from the failure. The paths begin at the steps that {@link Findings} has marked, at the faults
+ * and at the end. They lead to a step's {@link Dependencies} and to its neighbours.
+ */
+final class Relevance {
+    private static final int FAULT = 1;
+    private static final int DEPENDENCY = 2;
+    private static final int PREVIOUS = 3;
+    private static final int NEXT = 4;
+
+    /** For each repetition of a fault. */
+    private static final int REPEATED = 5;
+
+    private final List<Step> steps;
+    private final Dependencies dependencies;
+    private final Map<String, Integer> faults = new HashMap<>();
+    private final Queue<Reached> queue = new PriorityQueue<>(
+            Comparator.comparingInt(Reached::distance).thenComparing(Reached::index, Comparator.reverseOrder()));
+
+    private record Reached(int index, int distance) {}
+
+    private Relevance(List<Step> steps) {
+        this.steps = steps;
+        this.dependencies = new Dependencies(steps);
+    }
+
+    /** The indices of at most so many steps, the nearest first. */
+    static Set<Integer> nearest(List<Step> steps, int count) {
+        Relevance relevance = new Relevance(steps);
+        relevance.addOutcome();
+        relevance.addDisturbances();
+        relevance.addScenario();
+        return relevance.follow(count);
+    }
+
+    /** If a write is what went wrong, the requests after it explain little. */
+    private void addOutcome() {
+        boolean hasWrite = false;
+        for (int index = 0; index < steps.size(); index++) {
+            if (steps.get(index).role() != Role.NONE) {
+                reach(index, 0);
+                hasWrite |= Dependencies.isWrite(steps.get(index));
+            }
+        }
+        int last = steps.size() - 1;
+        reach(last, hasWrite && steps.get(last).kind() != Kind.PROGRAM ? 2 * NEXT : 0);
+    }
+
+    private void addDisturbances() {
+        for (int index = 0; index < steps.size(); index++) {
+            if (steps.get(index).kind() == Kind.DISTURBANCE) {
+                addFault(index, FAULT);
+            }
+        }
+    }
+
+    /** A scenario's fault counts less, the more of its other actions follow. Without a disturbance, the last action counts as one. */
+    private void addScenario() {
+        int ofLastAction = faults.isEmpty() ? FAULT : 2 * NEXT;
+        int actions = 0;
+        for (int index = steps.size() - 1; index >= 0; index--) {
+            if (steps.get(index).kind() != Kind.SCENARIO) {
+                continue;
+            }
+            if (dependencies.interruptsAWorker(index)) {
+                addFault(index, FAULT + actions / 2);
+            } else if (actions++ == 0) {
+                reach(index, ofLastAction + faults.size());
+            }
+        }
+    }
+
+    private void addFault(int index, int distance) {
+        reach(index, distance + REPEATED * (faults.merge(steps.get(index).text(), 1, Integer::sum) - 1));
+    }
+
+    /** A call says little without its result, and a fault without the steps that it comes between. */
+    private static int toDependencies(Step step) {
+        if (!Dependencies.callIn(step).isEmpty()) {
+            return 0;
+        }
+        return step.event() instanceof Event.Intervened ? FAULT : DEPENDENCY;
+    }
+
+    private Set<Integer> follow(int count) {
+        Set<Integer> found = new LinkedHashSet<>();
+        while (!queue.isEmpty() && found.size() < count) {
+            Reached next = queue.remove();
+            if (found.add(next.index)) {
+                int length = toDependencies(steps.get(next.index));
+                dependencies.of(next.index).forEach(index -> reach(index, next.distance + length));
+                reach(next.index - 1, next.distance + PREVIOUS);
+                reach(next.index + 1, next.distance + NEXT);
+            }
+        }
+        return found;
+    }
+
+    private void reach(int index, int distance) {
+        if (index >= 0 && index < steps.size()) {
+            queue.add(new Reached(index, distance));
+        }
+    }
+}

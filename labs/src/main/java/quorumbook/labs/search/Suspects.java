@@ -1,0 +1,82 @@
+package quorumbook.labs.search;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.search.Counterexample.Step;
+
+/** Finds the steps that a failure is about. They only decide what a shortened example keeps, so no proof is needed. */
+final class Suspects {
+    private static final int MAX_COMPARED = 20;
+
+    private final List<Step> steps;
+    private final FailureValues values;
+
+    private Suspects(List<Step> steps, FailureValues values) {
+        this.steps = steps;
+        this.values = values;
+    }
+
+    /** The indices of the writes and the calls that the failure names, and of the last error. */
+    static Set<Integer> among(List<Step> steps, FailureValues values) {
+        Suspects all = new Suspects(steps, values);
+        return Stream.of(
+                        all.writes(),
+                        all.last(2, index -> values.differsIn(Dependencies.callIn(steps.get(index)))),
+                        all.last(1, index -> isError(steps.get(index))))
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
+    }
+
+    /** Of those that match the failure's names best: one that two workers made, or else the last two. */
+    private List<Integer> writes() {
+        Set<String> wrong = values.wrongNames();
+        long[] matches = steps.stream()
+                .mapToLong(step -> FailureValues.names(data(step)).stream()
+                        .filter(wrong::contains)
+                        .mapToLong(String::length)
+                        .sum())
+                .toArray();
+        long most = Arrays.stream(matches).reduce(1, Math::max);
+        List<Integer> best = last(MAX_COMPARED, index -> matches[index] == most);
+        return best.stream()
+                .flatMap(second -> best.stream()
+                        .filter(first -> first < second && isRepeatedBy(steps.get(first), steps.get(second)))
+                        .map(first -> List.of(first, second)))
+                .findFirst()
+                .orElseGet(() -> last(2, best::contains));
+    }
+
+    private static boolean isRepeatedBy(Step first, Step second) {
+        return first.text().equals(second.text()) && !first.worker().equals(second.worker());
+    }
+
+    /** A record that was lost occurs only in a poll. */
+    private String data(Step step) {
+        if (Dependencies.isWrite(step)) {
+            return step.event() instanceof Event.Requested request ? request.path() + " " + step.text() : step.text();
+        }
+        return Dependencies.records(step, "poll").stream()
+                .map(ClientCall.Item::value)
+                .filter(values::differsIn)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static boolean isError(Step step) {
+        return step.isFailedCall()
+                || step.isExpiry()
+                || step.text().equals("ROLLBACK")
+                || step.text().equals("abortTransaction");
+    }
+
+    private List<Integer> last(int count, IntPredicate test) {
+        List<Integer> all = IntStream.range(0, steps.size()).filter(test).boxed().toList();
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+}
