@@ -1,4 +1,5 @@
 @import gg.jte.support.ForSupport
+@import quorumbook.labs.kit.Headline
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.attempt.command.PromptAdvice
 @import quorumbook.repl.grading.report.ExercisePart
@@ -11,12 +12,17 @@
 @param CheckResult check
 !{var example = part.example(check);}
 <li class="${Standing.of(check.verdict()).look()}">
-    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(Texts.of(check.claim()))}</span> <code>${check.id()}</code></p>
+    <p class="claim">@template.report.badge(Standing.of(check.verdict())) <span class="words">${Plain.cut(check.verdict() == Outcome.FAIL ? part.headline(check).text() : Texts.of(check.claim()))}</span> <code>${check.id()}</code></p>
     <dl>
         @if(check.verdict() == Outcome.FAIL)
             !{var moments = part.brokenAt(check);}
             !{var hint = Plain.cut(PromptAdvice.hint(check.hint().orElse("")).strip());}
-            @template.report.row("expected", check.expected())
+            @if(!part.headline(check).equals(Headline.neutral(check.claim())))
+                @template.report.row(Texts.of("requirement"), Texts.of(check.claim()))
+            @endif
+            @if(part.headline(check).showsExpected())
+                @template.report.row("expected", check.expected())
+            @endif
             @template.report.row("actual", PromptAdvice.actual(check.actual()))
             <%-- A dd shows its white space, so each stays on one line. --%>
             @for(var detail : part.details(check))

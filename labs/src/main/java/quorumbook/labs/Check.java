@@ -1,5 +1,7 @@
 package quorumbook.labs;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.history.History;
@@ -11,8 +13,26 @@ import quorumbook.labs.history.History;
  * @param claim a sentence without full stop that the learner reads
  * @param kind whether it holds before anything is done
  * @param needs the check that must pass before this one says anything, if any
+ * @param headlines for an expectation, the sentence that says what happened if it is not met
  */
-public record Check(String id, String claim, Kind kind, Optional<String> needs, Function<History, Verdict> judge) {
+public record Check(
+        String id,
+        String claim,
+        Kind kind,
+        Optional<String> needs,
+        Function<History, Verdict> judge,
+        Map<String, String> headlines) {
+    /** The key of the headline for all expectations that have none of their own. */
+    public static final String ANY_EXPECTATION = "";
+
+    public Check {
+        headlines = Map.copyOf(headlines);
+    }
+
+    public Check(String id, String claim, Kind kind, Optional<String> needs, Function<History, Verdict> judge) {
+        this(id, claim, kind, needs, judge, Map.of());
+    }
+
     /** The two kinds of properties (Lamport, "Proving the Correctness of Multiprocess Programs", 1977), as far as points go. */
     public enum Kind {
         /** Something good has happened: it does not hold on the untouched lab, and who reaches it earns points. */
@@ -33,12 +53,27 @@ public record Check(String id, String claim, Kind kind, Optional<String> needs, 
 
     /** The same check, skipped unless {@code other} passes. */
     public Check after(String other) {
-        return new Check(id, claim, kind, Optional.of(other), judge);
+        return new Check(id, claim, kind, Optional.of(other), judge, headlines);
     }
 
     /** The same, with a name that the compiler checks. */
     public Check after(Check other) {
         return after(other.id);
+    }
+
+    /**
+     * The same check, with the sentence that the learner reads when it fails: "The sign does not say open." It must be true for every
+     * way in which the check fails. The kit has its own sentences for predictions, and for calls that are undefined, throw or hang.
+     */
+    public Check onFailure(String headline) {
+        return onFailure(ANY_EXPECTATION, headline);
+    }
+
+    /** The same for one way to fail. {@code expectation} is the template of what was expected, with its placeholders. */
+    public Check onFailure(String expectation, String headline) {
+        Map<String, String> all = new HashMap<>(headlines);
+        all.put(expectation, headline);
+        return new Check(id, claim, kind, needs, judge, all);
     }
 
     public boolean isSafety() {
@@ -47,6 +82,6 @@ public record Check(String id, String claim, Kind kind, Optional<String> needs, 
 
     /** The same check, judged otherwise. */
     public Check judgedBy(Function<History, Verdict> other) {
-        return new Check(id, claim, kind, needs, other);
+        return new Check(id, claim, kind, needs, other, headlines);
     }
 }

@@ -22,21 +22,25 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
 
     /** Judges a history, a kept one as well as one of now: nothing else is asked. */
     public static Report of(Lab lab, History history) {
-        Map<String, Verdict> said = new HashMap<>();
+        Map<String, Judged> said = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
         History evidence = history.withoutOutput();
         for (Check check : lab.checksFor(evidence)) {
-            Verdict verdict = judge(check, evidence, said);
-            said.put(check.id(), verdict);
-            judged.add(new Judged(check, verdict));
+            Judged next = new Judged(check, judge(check, evidence, said));
+            said.put(check.id(), next);
+            judged.add(next);
         }
         return new Report(lab.id(), history.given().seed(), judged, history);
     }
 
-    private static Verdict judge(Check check, History history, Map<String, Verdict> said) {
-        if (check.needs().isPresent() && !(said.get(check.needs().get()) instanceof Verdict.Pass)) {
-            return new Verdict.Skipped(
-                    Texts.of("judged once '{0}' holds", check.needs().get()));
+    private static Verdict judge(Check check, History history, Map<String, Judged> said) {
+        if (check.needs().isPresent()) {
+            Judged needed = said.get(check.needs().get());
+            if (needed == null || !(needed.verdict() instanceof Verdict.Pass)) {
+                return new Verdict.Skipped(Texts.of(
+                        "the check \"{0}\" must pass first",
+                        needed == null ? check.needs().get() : needed.check().claim()));
+            }
         }
         try {
             return check.judge().apply(history);

@@ -21,14 +21,21 @@ public final class Claim {
     private final @Nullable Judge judge;
     private final @Nullable String signatures;
     private final @Nullable Claim prerequisite;
+    private final @Nullable String headline;
 
     private Claim(
-            String id, String text, @Nullable Judge judge, @Nullable String signatures, @Nullable Claim prerequisite) {
+            String id,
+            String text,
+            @Nullable Judge judge,
+            @Nullable String signatures,
+            @Nullable Claim prerequisite,
+            @Nullable String headline) {
         this.id = id;
         this.text = text;
         this.judge = judge;
         this.signatures = signatures;
         this.prerequisite = prerequisite;
+        this.headline = headline;
     }
 
     /**
@@ -38,22 +45,30 @@ public final class Claim {
      * @param text a sentence without a full stop, which the learner reads
      */
     public static Claim of(String id, String text) {
-        return new Claim(id, text, null, null, null);
+        return new Claim(id, text, null, null, null, null);
     }
 
     /** A claim about what a script has recorded, such as a prediction. Searches that name it must pass too. */
     public static Claim of(String id, String text, Judge judge) {
-        return new Claim(id, text, judge, null, null);
+        return new Claim(id, text, judge, null, null, null);
     }
 
     /** The same claim, which also fails if the learner has not defined these methods. A program's first claim says this. */
     public Claim calling(String methods) {
-        return new Claim(id, text, judge, methods, prerequisite);
+        return new Claim(id, text, judge, methods, prerequisite, headline);
     }
 
     /** The same claim, skipped unless the other one holds. */
     public Claim after(Claim other) {
-        return new Claim(id, text, judge, signatures, other);
+        return new Claim(id, text, judge, signatures, other, headline);
+    }
+
+    /**
+     * The same claim, with the sentence that the learner reads when it fails: "Your code sold a ticket twice." It must be true for
+     * every expectation of its searches that has no sentence from {@link Exercise.Builder#onFailure}.
+     */
+    public Claim onFailure(String sentence) {
+        return new Claim(id, text, judge, signatures, prerequisite, sentence);
     }
 
     /**
@@ -72,6 +87,10 @@ public final class Claim {
 
     String text() {
         return text;
+    }
+
+    Optional<String> headline() {
+        return Optional.ofNullable(headline);
     }
 
     Optional<Judge> judge() {

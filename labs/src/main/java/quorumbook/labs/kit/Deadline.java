@@ -13,6 +13,7 @@ import quorumbook.labs.history.Event;
  * @param description completes "locked in before …"
  */
 public record Deadline(String description, Predicate<Event.Predicted> inTime) {
+    static final String IN_TIME = "an answer to {0}, locked in before {1}";
 
     /** Answers count while the history does not go beyond {@code earlier}. */
     public static Deadline within(Evidence earlier, String description) {
@@ -24,8 +25,7 @@ public record Deadline(String description, Predicate<Event.Predicted> inTime) {
         for (Question<?> question : questions) {
             if (question.lastAnswer(evidence, this).isEmpty()) {
                 List<Event.Predicted> late = question.answers(evidence);
-                Failure failure = evidence.expected(
-                                "an answer to {0}, locked in before {1}", question.id(), description)
+                Failure failure = evidence.expected(IN_TIME, question.id(), description)
                         .see("/predict {0} <answer>", question.id());
                 return late.isEmpty()
                         ? failure.actual("no answer yet")

@@ -14,7 +14,6 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
-import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
@@ -53,7 +52,7 @@ public abstract class Exercise implements Lab {
 
     protected Exercise(Builder definition) {
         this.definition = definition;
-        this.derivedChecks = ProgramChecks.of(definition.claims, definition.searches);
+        this.derivedChecks = ProgramChecks.of(definition.claims, definition.searches, definition.headlines);
     }
 
     /** A program's checks are derived from its claims. A state or an experiment overrides this. */
@@ -73,20 +72,12 @@ public abstract class Exercise implements Lab {
 
     /** A check that fails on the untouched lab and earns points. */
     protected static Check check(String id, String claim, Judge judge) {
-        return Check.check(id, claim, history -> verdict(id, judge, history));
+        return Check.check(id, claim, TrialChecks.judge(id, judge));
     }
 
     /** A check that holds on the untouched lab, earns nothing, and caps the exercise's points if it fails. */
     protected static Check safety(String id, String claim, Judge judge) {
-        return Check.safety(id, claim, history -> verdict(id, judge, history));
-    }
-
-    private static Verdict verdict(String id, Judge judge, History history) {
-        Evidence evidence = Evidence.of(history);
-        return evidence.lastTrial()
-                .find(Trial.ERROR)
-                .map(why -> Verdict.unknown(why, "see /cluster, then /check again"))
-                .orElseGet(() -> (Phases.isCharged(evidence, id) ? Phases.CHARGED_FAILURE : judge).verdict(evidence));
+        return Check.safety(id, claim, TrialChecks.judge(id, judge));
     }
 
     /**
@@ -124,16 +115,7 @@ public abstract class Exercise implements Lab {
                 .findFirst()
                 .orElse(Map.of());
         return checks().stream()
-                .map(check -> {
-                    Judge judge = judges.get(check.id());
-                    if (judge != null) {
-                        return check.judgedBy(stored -> verdict(check.id(), judge, stored));
-                    }
-                    // The failure has ended the trial, perhaps before the check that this one needs could pass.
-                    return Phases.isCharged(evidence, check.id())
-                            ? new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge())
-                            : check;
-                })
+                .map(check -> TrialChecks.fitted(check, evidence, judges))
                 .toList();
     }
 
@@ -159,6 +141,7 @@ public abstract class Exercise implements Lab {
         private final LabId id;
         private final Map<String, Question<?>> questions = new LinkedHashMap<>();
         private final List<Step<Bench>> setUp = new ArrayList<>();
+        private final Map<String, String> headlines = new LinkedHashMap<>();
         private ClusterSpec cluster = Ensemble.standalone();
         private Set<Capability> demands = Set.of();
         private UnaryOperator<Given.Drawing> given = draw -> draw;
@@ -197,6 +180,7 @@ public abstract class Exercise implements Lab {
                         "%s is not among the stages %s. Add it to Project.of(…).".formatted(id, whole.stages()));
             }
             project = whole;
+            whole.headlinesAt(id).forEach(headlines::putIfAbsent);
             return this;
         }
 
@@ -271,6 +255,16 @@ public abstract class Exercise implements Lab {
                 script.run(trial);
                 SearchRunner.run(trial, searches);
             });
+        }
+
+        /**
+         * The sentence that the learner reads when a program does not meet this expectation, whichever claim then fails.
+         *
+         * @param expectation the template of what was expected, with its placeholders, or the subject of a wait
+         */
+        public Builder onFailure(String expectation, String headline) {
+            headlines.put(expectation, headline);
+            return this;
         }
 
         /** What a program's trial does once, before its searches: an experiment to predict, a measurement, or a fault on the servers. */

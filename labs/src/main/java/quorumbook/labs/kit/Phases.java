@@ -6,6 +6,7 @@ import static quorumbook.labs.kit.Verdicts.stopWith;
 import static quorumbook.labs.kit.Verdicts.unknown;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
@@ -23,6 +24,14 @@ final class Phases {
     };
 
     private static final int MAX_ARGUMENT = 110;
+
+    /** Templates that stored histories have, with their present wording. */
+    private static final Map<String, String> REWORDED = Map.of(
+            "they caused {1} together", "these tasks caused {1} permanent errors in total",
+            "they got {0} together", "the two tasks got only {0} attempts in total",
+            "{0} assigned a task that {1} had finished", "your master created {0}, although {1} had finished that task",
+            "{0} assigned a task while {1} was running it",
+                    "your master assigned a task while {1} was running it, by creating {0}");
 
     private Phases() {}
 
@@ -65,7 +74,7 @@ final class Phases {
 
     private static Verdict notReached(Evidence trial, String name) {
         return trial.find(Trial.END).equals(Optional.of(Trial.End.EARLY))
-                ? skipped("the trial ended before the phase \"{0}\"", name)
+                ? skipped("another problem stopped the check before the test \"{0}\"", name)
                 : unknown(
                         "the phase \"{0}\" was not run; these were: {1}",
                         name,
@@ -93,13 +102,19 @@ final class Phases {
                     .actual("{0}", shortened(violation.actual()));
         }
         if (last instanceof Event.Awaited wait) {
-            return phase.expected(
-                            "when {0}, {1} in {2} is {3}",
-                            name, Message.of(wait.subject()), wait.worker(), wait.expected())
+            return phase.expected(template(wait), name, Message.of(wait.subject()), wait.worker(), wait.expected())
                     .at(wait)
                     .actual("{0}", wait.actual());
         }
         return whyTheCallEnded(phase, name, (Event.Called) last);
+    }
+
+    /** Workers are numbered if there are several, and only then does the name help. */
+    private static String template(Event.Awaited wait) {
+        if (!wait.subject().matches("\\w+\\(…\\)") || wait.expected().equals(WorkerExpectations.BLOCKED)) {
+            return "when {0}, {1} in {2} is {3}";
+        }
+        return wait.worker().matches(".*\\d") ? "when {0}, {1} on {2} returns {3}" : "when {0}, {1} returns {3}";
     }
 
     private static Verdict whyTheCallEnded(Evidence phase, String name, Event.Called call) {
@@ -117,13 +132,13 @@ final class Phases {
     }
 
     static Verdict endedIn(String name) {
-        return skipped("the trial ended in the phase \"{0}\"", name);
+        return skipped("another problem stopped the check during the test \"{0}\"", name);
     }
 
     /** A long list of records must not push the example off the screen. The timeline has all of it. */
     private static Sentence shortened(Sentence sentence) {
         return new Sentence(
-                sentence.template(),
+                REWORDED.getOrDefault(sentence.template(), sentence.template()),
                 sentence.arguments().stream()
                         .map(text -> text.length() > MAX_ARGUMENT ? text.substring(0, MAX_ARGUMENT) + "…" : text)
                         .toList());

@@ -8,6 +8,7 @@ import quorumbook.labs.history.Event;
 
 /** A readable answer to a {@link Question}. */
 public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
+    static final String MATCHES = "the result matches your prediction for {0}: {1}";
 
     /** Passes if the answer equals the truth. {@code explanation} says what happened, and why. */
     public Verdict compare(T truth, String explanation, Object... arguments) {
@@ -29,7 +30,6 @@ public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
 
     /** Begins the verdict for a wrong answer. */
     public Failure wrong() {
-        return evidence.expected("the result matches your prediction for {0}: {1}", event.question(), event.answer())
-                .at(event);
+        return evidence.expected(MATCHES, event.question(), event.answer()).at(event);
     }
 }

@@ -1,6 +1,7 @@
 package quorumbook.labs.kit;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -11,7 +12,7 @@ import quorumbook.labs.Check;
 final class ProgramChecks {
     private ProgramChecks() {}
 
-    static List<Check> of(List<Claim> claims, List<Search> searches) {
+    static List<Check> of(List<Claim> claims, List<Search> searches, Map<String, String> headlines) {
         searches.forEach(search -> requireJudged(search, claims));
         requireDistinct(searches.stream().map(search -> search.phase).toList());
         requireDistinct(claims.stream().map(Claim::id).toList());
@@ -21,7 +22,7 @@ final class ProgramChecks {
                     .formatted(claims.get(0).id()));
         }
         return IntStream.range(0, claims.size())
-                .mapToObj(index -> check(claims.get(index), claims.subList(0, index), searches))
+                .mapToObj(index -> check(claims.get(index), claims.subList(0, index), searches, headlines))
                 .toList();
     }
 
@@ -47,7 +48,7 @@ final class ProgramChecks {
         }
     }
 
-    private static Check check(Claim claim, List<Claim> earlier, List<Search> searches) {
+    private static Check check(Claim claim, List<Claim> earlier, List<Search> searches, Map<String, String> headlines) {
         Judge judge = judge(claim, searches);
         Check check = Exercise.check(
                 claim.id(),
@@ -55,6 +56,10 @@ final class ProgramChecks {
                 claim.signatures()
                         .map(methods -> Checks.callable(methods, judge))
                         .orElse(judge));
+        check = claim.headline().map(check::onFailure).orElse(check);
+        for (Map.Entry<String, String> each : headlines.entrySet()) {
+            check = check.onFailure(each.getKey(), each.getValue());
+        }
         Optional<Claim> prerequisite = claim.prerequisite();
         if (prerequisite.isPresent() && !earlier.contains(prerequisite.get())) {
             throw mistake("The claim %s comes after %s. List that one before it in program(…)."

@@ -1,7 +1,9 @@
 package quorumbook.labs.kit;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
 import quorumbook.labs.LabId;
@@ -11,6 +13,9 @@ public final class Project {
     private final LabId id;
     private final List<LabId> stages;
     private final List<Action> actions;
+    private final List<Promise> promises;
+
+    private record Promise(LabId stage, String expectation, String headline) {}
 
     /** Returns the call with which the copy of that name starts. */
     @FunctionalInterface
@@ -39,10 +44,11 @@ public final class Project {
         }
     }
 
-    private Project(LabId id, List<LabId> stages, List<Action> actions) {
+    private Project(LabId id, List<LabId> stages, List<Action> actions, List<Promise> promises) {
         this.id = id;
         this.stages = stages;
         this.actions = actions;
+        this.promises = promises;
     }
 
     /** {@code of("shop/till", "sell", "refund")} has the stages {@code shop/till-sell} and {@code shop/till-refund}. */
@@ -50,6 +56,7 @@ public final class Project {
         return new Project(
                 LabId.of(id),
                 Stream.of(stages).map(stage -> LabId.of(id + "-" + stage)).toList(),
+                List.of(),
                 List.of());
     }
 
@@ -70,7 +77,35 @@ public final class Project {
                 id,
                 stages,
                 Stream.concat(actions.stream(), Stream.of(new Action(usage, description, handler)))
-                        .toList());
+                        .toList(),
+                promises);
+    }
+
+    /**
+     * Like {@link Exercise.Builder#onFailure}, for an expectation that this stage introduces. If a later stage does not meet it, the
+     * learner also reads which stage it is from.
+     */
+    public Project promise(String stage, String expectation, String headline) {
+        Promise added = new Promise(LabId.of(id + "-" + stage), expectation, headline);
+        if (!stages.contains(added.stage())) {
+            throw new IllegalArgumentException("%s is not among the stages %s.".formatted(added.stage(), stages));
+        }
+        return new Project(
+                id,
+                stages,
+                actions,
+                Stream.concat(promises.stream(), Stream.of(added)).toList());
+    }
+
+    Map<String, String> headlinesAt(LabId stage) {
+        return promises.stream()
+                .collect(Collectors.toMap(
+                        Promise::expectation,
+                        promise -> stages.indexOf(promise.stage()) < stages.indexOf(stage)
+                                ? Message.of(
+                                        "{0} That breaks a promise from the stage {1}.",
+                                        promise.headline(), promise.stage())
+                                : promise.headline()));
     }
 
     public List<Action> actions() {

@@ -14,6 +14,7 @@ import quorumbook.labs.history.Event;
  * @param id also names the lesson's {@code predict} block
  */
 public record Question<T>(String id, String text, AnswerType<T> type) {
+    static final String READABLE = "an answer to {0}: {1}";
 
     /** The last answer. Ends the check as failed if there is none, or if it is not readable. */
     public Prediction<T> answer(Evidence evidence) {
@@ -26,7 +27,7 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
         return read(
                 evidence,
                 lastAnswer(evidence, deadline)
-                        .orElseThrow(() -> stopWith(skipped("judged once {0} is answered in time", id))));
+                        .orElseThrow(() -> stopWith(skipped("the question {0} must be answered in time", id))));
     }
 
     public Optional<Event.Predicted> lastAnswer(Evidence evidence, Deadline deadline) {
@@ -54,6 +55,6 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
     }
 
     private Failure expectedAnswer(Evidence evidence) {
-        return evidence.expected("an answer to {0}: {1}", id, type.form()).see("/predict {0} <answer>", id);
+        return evidence.expected(READABLE, id, type.form()).see("/predict {0} <answer>", id);
     }
 }

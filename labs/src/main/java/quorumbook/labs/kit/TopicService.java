@@ -150,7 +150,7 @@ public final class TopicService {
 
     private static boolean isReplaced(Evidence evidence) {
         if (!evidence.get(DOWN).isEmpty()) {
-            throw Verdicts.stopWith(Verdicts.skipped("judged once all brokers run"));
+            throw Verdicts.stopWith(Verdicts.skipped("all brokers must be running first"));
         }
         return evidence.get(REPLACED);
     }

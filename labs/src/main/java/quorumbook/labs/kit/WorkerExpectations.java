@@ -15,6 +15,8 @@ import quorumbook.labs.text.Texts;
 
 /** Compares what a {@link Worker} does with what is expected, records that, and ends the trial if they differ. */
 final class WorkerExpectations {
+    static final String BLOCKED = "still waiting";
+
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
     private final Trial trial;
@@ -85,8 +87,7 @@ final class WorkerExpectations {
         if (worker.end().isPresent()) {
             worker.awaitReturn();
         }
-        worker.expectThat(
-                call.method() + "(…)", "still waiting", worker.end().isPresent() ? "it has returned" : "still waiting");
+        worker.expectThat(call.method() + "(…)", BLOCKED, worker.end().isPresent() ? "it has returned" : BLOCKED);
     }
 
     void awaitWatch(String path) throws InterruptedException {

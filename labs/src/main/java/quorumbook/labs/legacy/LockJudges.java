@@ -209,7 +209,9 @@ record LockJudges(Evidence trial) {
     }
 
     Verdict undecided() {
-        return trial.has(Trial.END) ? skipped("the trial ended before this was tested") : unknown("no trial has ended");
+        return trial.has(Trial.END)
+                ? skipped("another problem stopped the check before this was tested")
+                : unknown("no trial has ended");
     }
 
     // The defaults below are for older histories of format 1, which lack these notes.

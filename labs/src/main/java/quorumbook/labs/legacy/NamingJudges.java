@@ -46,7 +46,7 @@ final class NamingJudges {
         // An id can be reused only after a crash, so a trial that ended earlier has not shown enough.
         return ids.size() > 3
                 ? pass("{0} registrations, {0} ids", ids.size())
-                : skipped("judged once a server has registered after the crash");
+                : skipped("a server must first register after the crash");
     }
 
     private static Verdict oneEntry(Evidence evidence) {

@@ -208,6 +208,8 @@ record OneShotWatchesJudges(Evidence trial, List<String> written, List<Event.Not
                 || asksTooMuch()
                 || trial.find(Polling.REQUESTS).orElse(0L) > 0
                 || reportsMoreThanItReads();
-        return failsElsewhere ? skipped("the trial ended early because another check failed") : unknown("{0}", why);
+        return failsElsewhere
+                ? skipped("another problem stopped the check before this was tested")
+                : unknown("{0}", why);
     }
 }

@@ -213,6 +213,6 @@ record SessionsJudges(Evidence trial, String folder) {
     private Verdict incomplete(String why) {
         boolean failsElsewhere = twoAtOnce().isPresent()
                 || afterDisconnect().filter(Verdict.Fail.class::isInstance).isPresent();
-        return failsElsewhere ? skipped("the trial ended early because another check failed") : unknown(why);
+        return failsElsewhere ? skipped("another problem stopped the check before this was tested") : unknown(why);
     }
 }

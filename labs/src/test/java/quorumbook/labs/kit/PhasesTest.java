@@ -95,7 +95,7 @@ class PhasesTest {
         events.add(new Event.Awaited(NOW, "worker", "list(…)", "[a]", "[]", Optional.of(FAIR)));
         ends(Trial.End.EARLY);
         assertThat(completes("it starts"))
-                .isEqualTo(new Verdict.Fail("when it starts, list(…) in worker is [a]", "[]", "/timeline", List.of(2)));
+                .isEqualTo(new Verdict.Fail("when it starts, list(…) returns [a]", "[]", "/timeline", List.of(2)));
 
         events.set(2, new Event.Awaited(NOW, "worker", "list(…)", "[a]", "[]", Optional.of(STARVED)));
         assertThat(completes("it starts")).isInstanceOf(Verdict.Unknown.class);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Check;
@@ -25,7 +26,7 @@ class ProgramChecksTest {
 
     @Test
     void theChecksAreTheClaimsInTheirOrder() {
-        assertThat(ProgramChecks.of(List.of(SELLS, ONCE), List.of(RACE, ALONE)))
+        assertThat(ProgramChecks.of(List.of(SELLS, ONCE), List.of(RACE, ALONE), Map.of()))
                 .extracting(Check::id, Check::claim, Check::needs)
                 .containsExactly(
                         tuple("sells", "buy sells a ticket", Optional.empty()),
@@ -85,7 +86,7 @@ class ProgramChecksTest {
 
     private static void assertRefused(List<Claim> claims, List<Search> searches, String message) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ProgramChecks.of(claims, searches))
+                .isThrownBy(() -> ProgramChecks.of(claims, searches, Map.of()))
                 .withMessageContaining(message);
     }
 
@@ -99,7 +100,7 @@ class ProgramChecksTest {
                         new Event.Phase(AT, "two clients buy"),
                         new Event.Violated(AT, Sentence.of("one ticket"), Sentence.of("two tickets"), Optional.empty()),
                         Trial.END.event(AT, Trial.End.EARLY)));
-        return ProgramChecks.of(claims, List.of(searches)).stream()
+        return ProgramChecks.of(claims, List.of(searches), Map.of()).stream()
                 .map(check -> check.judge().apply(history).outcome())
                 .toList();
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import quorumbook.labs.Report;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
@@ -28,6 +29,7 @@ import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
+import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.run.LimitNotes;
@@ -215,7 +217,10 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
                 history.filter(any -> !book.translator().isEnglish())
                         .map(each -> Results.translatable(book, LessonId.of(result.exercise()), each))
                         .orElse(Map.of()),
-                note -> LimitNotes.translatable(note, receipt.submission().orElse(""), ReplayCli.limits(receipt)));
+                note -> LimitNotes.translatable(note, receipt.submission().orElse(""), ReplayCli.limits(receipt)),
+                history.filter(any -> result.verdict() != Outcome.PASS)
+                        .flatMap(
+                                each -> book.lab(LessonId.of(result.exercise())).map(lab -> Report.of(lab, each))));
     }
 
     /** The result's checks, with templates where its history still gives the same texts. */
@@ -225,7 +230,7 @@ record GradeOutputs(Path out, Store store, Book book, FormatOption.Chosen format
                 .map(history -> Results.translatable(book, LessonId.of(result.exercise()), history))
                 .orElse(Map.of());
         return result.checks().stream()
-                .map(check -> translatable.getOrDefault(check, check))
+                .map(check -> Stored.withTemplates(check, translatable))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Headline;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.classroom.protocol.FailingCase;
 import quorumbook.repl.classroom.protocol.Feedback;
@@ -109,6 +110,9 @@ record GradeRelease(
         List<CheckResult> checks = isReleased && scored.result().verdict() != Outcome.PASS
                 ? translatableChecks.apply(scored.result())
                 : scored.result().checks();
+        Stored receipt = isReleased && scored.result().verdict() == Outcome.FAIL
+                ? stored.apply(scored.result())
+                : Stored.NOTHING;
         List<Sentence> notes = new ArrayList<>();
         if (scored.result().nothingHandedIn()) {
             notes.add(Feedback.NOTHING_HANDED_IN);
@@ -123,18 +127,21 @@ record GradeRelease(
                 scored.adjustment().comment(),
                 checks.stream()
                         .filter(check -> check.verdict() == Outcome.FAIL)
-                        .map(check -> new Feedback.FailedCheck(
-                                check.id(),
-                                sentence(check.claim()),
-                                sentence(check.expected()),
-                                sentence(check.actual())))
+                        .map(check -> failed(check, receipt.headline(check)))
                         .toList(),
-                isReleased ? failingCase(scored.result()) : Optional.empty());
+                failingCase(scored.result(), receipt));
+    }
+
+    private static Feedback.FailedCheck failed(CheckResult check, Headline headline) {
+        return new Feedback.FailedCheck(
+                check.id(),
+                sentence(headline.text()),
+                sentence(headline.showsExpected() ? check.expected() : ""),
+                sentence(check.actual()));
     }
 
     /** Of the first failed check that has a page. */
-    private Optional<FailingCase> failingCase(AttemptResult result) {
-        Stored receipt = result.verdict() == Outcome.FAIL ? stored.apply(result) : Stored.NOTHING;
+    private static Optional<FailingCase> failingCase(AttemptResult result, Stored receipt) {
         return result.checks().stream()
                 .filter(check -> receipt.failurePage(result.exercise(), check).isPresent())
                 .findFirst()

@@ -156,20 +156,28 @@ public final class AddABroker extends Exercise {
         String replicas = "replicas-are-balanced";
         return List.of(
                 check("empty-start-was-predicted", "you predicted what a new broker gets", AddABroker::prediction),
-                check(added, "kafka4 runs, and the other brokers were left running", AddABroker::added),
+                check(added, "kafka4 runs, and the other brokers were left running", AddABroker::added)
+                        .onFailure("kafka4 is not running.")
+                        .onFailure(
+                                "kafka1, kafka2 and kafka3 run without interruption",
+                                "One of the first three brokers was interrupted."),
                 check(kept, "the topic is the same, with 8 partitions of 2 replicas", AddABroker::kept)
+                        .onFailure("The topic was removed, or its number of partitions or replicas has changed.")
                         .after(added),
                 check(
                                 replicas,
                                 "each broker has 3 to 5 replicas",
                                 e -> balanced(e, Message.of("replicas"), Placement::replicas, 4))
+                        .onFailure("The replicas are spread unevenly over the brokers.")
                         .after(kept),
                 check(
                                 "leaders-are-balanced",
                                 "each broker leads 1 to 3 partitions",
                                 e -> balanced(e, Message.of("leaders"), Placement::leaders, 2))
+                        .onFailure("The partition leaders are spread unevenly over the brokers.")
                         .after(replicas),
                 check("throttle-was-removed", "no replication throttle is left", AddABroker::unthrottled)
+                        .onFailure("A replication throttle is still set.")
                         .after(replicas));
     }
 

@@ -22,10 +22,11 @@ public final class ConsumerGroups extends Exercise {
     private static final Claim TRACKED = Claim.of(
                     "partitions-are-tracked",
                     "each consumer reports the partitions that it owns, after a join and after a crash")
+            .onFailure("Your consumers did not report the partitions that they own.")
             .after(JOINS);
 
     public ConsumerGroups() {
-        super(named("kafka/consumer-groups")
+        super(withHeadlines(named("kafka/consumer-groups"))
                 .revision(2)
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "clicks-"))
@@ -66,6 +67,18 @@ public final class ConsumerGroups extends Exercise {
                         TRACKED.holdsWhen(
                                         "partitions get a new owner", withEachProtocol(ConsumeScenarios::joinAndCrash))
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the number of members", "The given group does not have the expected number of members.")
+                .onFailure("the protocol", "Your consumer did not join with the given protocol.")
+                .onFailure("each record is processed", "Your consumers left some records unprocessed.")
+                .onFailure(
+                        "only the values of records are reported as processed",
+                        "Your code reported something that is not the value of a record.")
+                .onFailure("a new owner continues where the old one was", "Your consumers processed a record twice.")
+                .onFailure("the state", "The group did not become stable with all members and partitions.");
     }
 
     private static Search.Scenario[] withEachProtocol(Step<ConsumeScenarios> scenario) {

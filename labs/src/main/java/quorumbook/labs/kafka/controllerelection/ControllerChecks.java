@@ -94,7 +94,7 @@ final class ControllerChecks {
     static Verdict anotherTookOver(Evidence evidence) {
         Succession succession = succession(evidence);
         Reign ended = succession.ended();
-        String expected = "/controller goes with the session of kafka{0}, and another broker creates it";
+        String expected = "/controller disappears when the session of kafka{0} ends, and another broker creates it";
         if (ended.wasRemovedEarlier()) {
             return expected(evidence, ended.end().orElseThrow().index(), expected, succession.broker())
                     .actual("it was deleted while the session of kafka{0} had not ended yet", succession.broker());
@@ -155,7 +155,7 @@ final class ControllerChecks {
                                         "no broker has created /controller since it was deleted: one that does not watch it yet misses its end")));
         return next.broker().isEmpty()
                 ? expected(evidence, next.firstSeen(), "a broker creates /controller again")
-                        .actual("a session that is no broker's did")
+                        .actual("a client that is not a broker created it")
                 : pass(
                         "{0} created /controller again after that of {1} was deleted, epoch {2}",
                         broker(next), broker(deleted), requireNextEpoch(deleted, next));

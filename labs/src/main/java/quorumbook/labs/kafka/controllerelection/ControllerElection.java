@@ -103,21 +103,25 @@ public final class ControllerElection extends Exercise {
         String took = "another-took-over";
         String deleted = "deleted-by-hand";
         return List.of(
-                check(killed, "the broker that was the controller was killed", ControllerChecks::wasKilled),
+                check(killed, "the broker that was the controller was killed", ControllerChecks::wasKilled)
+                        .onFailure("The controller's broker was not killed as the task describes."),
                 check(
                                 took,
                                 "another broker took over when the dead one's session had ended, one epoch higher",
                                 undisturbed(ControllerChecks::anotherTookOver))
+                        .onFailure("No broker took over in the way that the task describes.")
                         .after(killed),
                 check(
                                 deleted,
                                 "/controller was deleted while its broker lived, and came back one epoch higher",
                                 undisturbed(ControllerChecks::deletedByHand))
+                        .onFailure("No broker has become the controller through your deletion of /controller.")
                         .after(took),
                 safety(
-                        "controller-is-a-real-one",
-                        "/controller is as the controller itself wrote it",
-                        undisturbed(ControllerChecks::isGenuine)),
+                                "controller-is-a-real-one",
+                                "/controller is as the controller itself wrote it",
+                                undisturbed(ControllerChecks::isGenuine))
+                        .onFailure("The znode /controller is not as a broker wrote it."),
                 check(
                         "answers-were-sealed-in-time",
                         "your answers were locked in before the kill",

@@ -32,7 +32,7 @@ final class PredictionChecks {
 
     private static <T> Prediction<T> answer(Evidence evidence, Question<T> question) {
         if (Succession.of(evidence.history()).isEmpty()) {
-            throw stopWith(skipped("judged once the controller is killed"));
+            throw stopWith(skipped("kill the controller first"));
         }
         return question.answer(evidence, deadline(evidence));
     }
@@ -54,7 +54,7 @@ final class PredictionChecks {
                         Wait.AT_ONCE, "it came at once: every broker watches the znode, and no session had to end")
                 : kill.wrong()
                         .actual(
-                                "it came when the session of the dead broker had ended: until then its ephemeral znode is there");
+                                "the new controller was elected only when the dead broker's session had ended, because its ephemeral znode stayed until then");
     }
 
     static Verdict epoch(Evidence evidence) {

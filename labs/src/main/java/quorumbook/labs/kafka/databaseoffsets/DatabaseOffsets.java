@@ -20,7 +20,7 @@ public final class DatabaseOffsets extends Exercise {
     private static final int PARALLELISM = 4;
 
     public DatabaseOffsets() {
-        super(named("kafka/database-offsets")
+        super(withHeadlines(named("kafka/database-offsets"))
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "payments-"))
                 .setUp(WorkerGroup::prepare)
@@ -51,5 +51,11 @@ public final class DatabaseOffsets extends Exercise {
                                                 .killSuccessor()
                                                 .rejoin())
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("the totals are {1}", "The totals in the database do not match the payments.")
+                .onFailure("the number of members", "The given group does not have the expected number of members.")
+                .onFailure("addPayments keeps running", "addPayments returned instead of waiting for more payments.");
     }
 }

@@ -23,7 +23,7 @@ public final class DeadLetters extends Exercise {
             .after(PARKED);
 
     public DeadLetters() {
-        super(named("kafka/dead-letters")
+        super(withHeadlines(named("kafka/dead-letters"))
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "payments-"))
                 .setUp(WorkerGroup::prepare)
@@ -56,5 +56,26 @@ public final class DeadLetters extends Exercise {
                         NONE_LOST
                                 .holdsWhen("the broker refuses a dead letter", ConsumeScenarios::refuseADeadLetter)
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the handler gets the invalid record", "Your code did not pass a record to the handler.")
+                .onFailure("the handler gets {1}", "Your code did not pass a record to the handler.")
+                .onFailure("{0} is not skipped", "Your code skipped a record whose dead letter the broker had refused.")
+                .onFailure(
+                        "{1} is tried again within a second, until it is processed",
+                        "Your code did not retry a record in time after a transient error.")
+                .onFailure(
+                        "each record is processed or parked",
+                        "Your code committed past records that it had neither processed nor parked.")
+                .onFailure("only invalid records are parked", "Your code parked a valid record.")
+                .onFailure("{0} is parked with its key {1}", "Your code parked a record without its original key.")
+                .onFailure(
+                        "{0} is parked with the header {1}={2}",
+                        "Your code parked a record with a missing or wrong header.")
+                .onFailure(
+                        "later records of the partition wait",
+                        "Your code processed the records of a partition out of order.");
     }
 }

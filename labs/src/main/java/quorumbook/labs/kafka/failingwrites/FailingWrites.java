@@ -100,14 +100,17 @@ public final class FailingWrites extends Drill {
     public List<Check> checks() {
         return List.of(
                 check(
-                        "writes-succeed",
-                        "the application's writes succeed",
-                        TopicService.runsAnd(FailingWrites::writesSucceed)),
-                safety("records-survive", "the topic has kept its records", TopicService::recordsSurvive),
+                                "writes-succeed",
+                                "the application's writes succeed",
+                                TopicService.runsAnd(FailingWrites::writesSucceed))
+                        .onFailure("The application's writes still fail."),
+                safety("records-survive", "the topic has kept its records", TopicService::recordsSurvive)
+                        .onFailure("The topic has lost records."),
                 safety(
-                        "guarantees-are-kept",
-                        "the topic keeps each reading for 30 days, with its timestamp",
-                        TopicService.ifInspected(FailingWrites::guaranteesAreKept)));
+                                "guarantees-are-kept",
+                                "the topic keeps each reading for 30 days, with its timestamp",
+                                TopicService.ifInspected(FailingWrites::guaranteesAreKept))
+                        .onFailure("The topic does not keep every reading for 30 days with its original timestamp."));
     }
 
     private static Verdict writesSucceed(Evidence evidence) {

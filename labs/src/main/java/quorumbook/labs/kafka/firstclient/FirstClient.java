@@ -32,6 +32,12 @@ public final class FirstClient extends Exercise {
                         ALL_READ.holdsWhen("the topic was filled earlier", ReadAllScenarios::manyRecords)
                                 .startedEarly(),
                         ALL_READ.holdsWhen("joining the group is slow", ReadAllScenarios::afterASlowJoin)
-                                .startedEarly()));
+                                .startedEarly())
+                .onFailure(
+                        "after sendAll the topic has {0}",
+                        "When sendAll returned, the topic did not have exactly the given records.")
+                .onFailure(
+                        "readAll returns the {0} values from {1} to {2}, each once",
+                        "readAll did not return each of the topic's values exactly once."));
     }
 }

@@ -137,14 +137,17 @@ public final class GrowingLag extends Drill {
     public List<Check> checks() {
         return List.of(
                 check(
-                        "billing-has-caught-up",
-                        "the application bills new orders on every partition",
-                        TopicService.runsAnd(GrowingLag::hasCaughtUp)),
-                safety("records-survive", "the topic has kept its records", TopicService::recordsSurvive),
+                                "billing-has-caught-up",
+                                "the application bills new orders on every partition",
+                                TopicService.runsAnd(GrowingLag::hasCaughtUp))
+                        .onFailure("Orders are still waiting to be billed."),
+                safety("records-survive", "the topic has kept its records", TopicService::recordsSurvive)
+                        .onFailure("The topic has lost records."),
                 safety(
-                        "orders-are-billed-once",
-                        "no order was skipped or billed twice",
-                        TopicService.ifInspected(GrowingLag::billedOnce)));
+                                "orders-are-billed-once",
+                                "no order was skipped or billed twice",
+                                TopicService.ifInspected(GrowingLag::billedOnce))
+                        .onFailure("Some orders were skipped or billed twice."));
     }
 
     private static Verdict hasCaughtUp(Evidence evidence) {

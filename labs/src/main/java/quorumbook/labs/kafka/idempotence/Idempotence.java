@@ -27,7 +27,7 @@ public final class Idempotence extends Exercise {
             .after(WRITTEN);
 
     public Idempotence() {
-        super(named("kafka/idempotence")
+        super(withHeadlines(named("kafka/idempotence"))
                 .revision(2)
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "payments-"))
@@ -51,5 +51,17 @@ public final class Idempotence extends Exercise {
                                         Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds()),
                                         run -> new PublishScenarios(run).loseAllRequests())
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the producer would keep trying for two minutes",
+                        "Your producer's settings make it give up in less than two minutes.")
+                .onFailure(
+                        "publish waits until the broker has acknowledged all records",
+                        "publish returned before the broker had acknowledged all records.")
+                .onFailure(
+                        "the topic has {0} records: {1}",
+                        "publish did not write each value exactly once and in order.");
     }
 }

@@ -88,26 +88,37 @@ public final class KRaftMigration extends Exercise {
     @Override
     public List<Check> checks() {
         Check copied = check(
-                "metadata-was-copied", "the controller has copied the metadata from ZooKeeper", KRaftMigration::copied);
+                        "metadata-was-copied",
+                        "the controller has copied the metadata from ZooKeeper",
+                        KRaftMigration::copied)
+                .onFailure("The controller has not copied the metadata from ZooKeeper.");
         return List.of(
                 copied,
                 check(
                                 "migration-is-complete",
                                 "the cluster runs in KRaft mode, without ZooKeeper",
                                 KRaftMigration::complete)
+                        .onFailure("The migration to KRaft is not complete.")
+                        .onFailure(
+                                "every broker is in KRaft mode before the migration is finalized",
+                                "You finalized the migration too early.")
+                        .onFailure("both brokers and the controller run", "A broker or the controller is not running.")
                         .after(copied),
                 check(
                         "rollback-limit-was-found",
                         "you found the last step that can be undone",
                         KRaftMigration::rollbackLimit),
                 safety(
-                        "nothing-was-lost",
-                        "the topic, its setting, the offset and all records are there",
-                        KRaftMigration::kept),
+                                "nothing-was-lost",
+                                "the topic, its setting, the offset and all records are there",
+                                KRaftMigration::kept)
+                        .onFailure(
+                                "The topic, its setting, its offset or its records are not as before the migration."),
                 safety(
-                        "topic-stayed-online",
-                        "one broker served the topic while the other was down",
-                        KRaftMigration::online));
+                                "topic-stayed-online",
+                                "one broker served the topic while the other was down",
+                                KRaftMigration::online)
+                        .onFailure("The topic was offline during the migration."));
     }
 
     private static Verdict copied(Evidence evidence) {

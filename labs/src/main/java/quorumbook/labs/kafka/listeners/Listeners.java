@@ -152,8 +152,11 @@ public final class Listeners extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                check("both-partitions-take-writes", "a producer can write to both partitions", Listeners::writable),
-                safety("topic-is-kept", "the topic is kept, with each partition on its broker", Listeners::kept));
+                check("both-partitions-take-writes", "a producer can write to both partitions", Listeners::writable)
+                        .onFailure("A new producer could not write to every partition.")
+                        .onFailure("both brokers run", "Not all brokers are running."),
+                safety("topic-is-kept", "the topic is kept, with each partition on its broker", Listeners::kept)
+                        .onFailure("The topic was deleted, or a partition was moved."));
     }
 
     private static Verdict writable(Evidence evidence) {

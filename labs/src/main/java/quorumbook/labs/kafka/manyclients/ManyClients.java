@@ -168,16 +168,19 @@ public final class ManyClients extends Exercise {
     public List<Check> checks() {
         String free = "others-are-not-throttled";
         return List.of(
-                safety(free, "an ordinary client is not throttled", ManyClients::othersHaveNoQuota),
+                safety(free, "an ordinary client is not throttled", ManyClients::othersHaveNoQuota)
+                        .onFailure("A quota also limits the ordinary clients."),
                 check(
                                 "all-clients-are-served",
                                 "2,000 clients read and write at once",
                                 ManyClients::allAreServedWithRoom)
+                        .onFailure("The broker does not accept enough connections.")
                         .after(free),
                 check(
                                 "noisy-client-is-throttled",
                                 "the noisy client is held to 200 KB/s",
                                 ManyClients::noisyHasItsQuota)
+                        .onFailure("The noisy client does not have a quota of 200 KB/s.")
                         .after(free));
     }
 

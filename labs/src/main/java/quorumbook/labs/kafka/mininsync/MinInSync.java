@@ -40,9 +40,10 @@ public final class MinInSync extends Exercise {
             AnswerType.yesOrNo());
 
     private static final Check SHAPE = safety(
-            "topic-has-three-replicas",
-            "the topic has one partition with three replicas",
-            Replication.hasOnePartition(3));
+                    "topic-has-three-replicas",
+                    "the topic has one partition with three replicas",
+                    Replication.hasOnePartition(3))
+            .onFailure("The topic is missing, or does not have one partition with three replicas.");
 
     public MinInSync() {
         super(named("kafka/min-in-sync")
@@ -67,8 +68,10 @@ public final class MinInSync extends Exercise {
         return List.of(
                 SHAPE,
                 check("writes-were-predicted", "you predicted both writes", MinInSync::predictions),
-                check("one-failure-is-tolerated", "writes continue with two replicas in sync", MinInSync::available),
-                check("single-copy-is-rejected", "writes are rejected with one replica in sync", MinInSync::durable));
+                check("one-failure-is-tolerated", "writes continue with two replicas in sync", MinInSync::available)
+                        .onFailure("A write failed although two replicas were in sync."),
+                check("single-copy-is-rejected", "writes are rejected with one replica in sync", MinInSync::durable)
+                        .onFailure("A write was not rejected although only one replica was in sync."));
     }
 
     private static Verdict predictions(Evidence evidence) {

@@ -24,7 +24,7 @@ public final class OffsetCommits extends Exercise {
             .after(COMMITTED);
 
     public OffsetCommits() {
-        super(named("kafka/offset-commits")
+        super(withHeadlines(named("kafka/offset-commits"))
                 .revision(2)
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "orders-"))
@@ -74,6 +74,15 @@ public final class OffsetCommits extends Exercise {
                                         "atMostOnce crashes",
                                         run -> most(run).crashAnywhere().expectNoneRepeated())
                                 .budget(12)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("the next record", "Your consumer did not go on to the next record.")
+                .onFailure("the committed offset", "Your code did not commit the offset of the next record to read.")
+                .onFailure(
+                        "the next consumer processes all that the first one has not finished",
+                        "Your code lost records in a crash.")
+                .onFailure("no record is processed twice", "Your code processed some records twice.");
     }
 
     private static CommitScenarios least(Case run) throws Exception {

@@ -38,11 +38,19 @@ public final class Racks extends Exercise {
             .with("offsets.topic.num.partitions", 1);
 
     private static final String DESCRIBE = "kafka-topics --describe";
-    private static final Check KEPT =
-            safety("data-is-kept", "the topics keep their records and their minimum ISR", Racks::kept);
-    private static final Check THREE = check("three-replicas", "every partition has three replicas", Racks::three);
-    private static final Check RETIRED =
-            check("broker-is-retired", "kafka3 has no replicas and is stopped", Racks::retired);
+    private static final Check KEPT = safety(
+                    "data-is-kept", "the topics keep their records and their minimum ISR", Racks::kept)
+            .onFailure("A topic was removed, or has lost records.")
+            .onFailure(
+                    "a write to {0} is acknowledged only when two replicas have it",
+                    "A topic's min.insync.replicas is too low.");
+    private static final Check THREE = check("three-replicas", "every partition has three replicas", Racks::three)
+            .onFailure("Some partitions do not have three replicas.");
+    private static final Check RETIRED = check(
+                    "broker-is-retired", "kafka3 has no replicas and is stopped", Racks::retired)
+            .onFailure("kafka3 has not been stopped.")
+            .onFailure("kafka3 is stopped, and all other nodes run", "A node other than kafka3 is out of service.")
+            .onFailure("no replica is assigned to kafka3", "kafka3 still has replicas.");
 
     public Racks() {
         super(named("kafka/racks")
@@ -64,12 +72,16 @@ public final class Racks extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                KEPT, THREE, RETIRED, check("rack-can-fail", "writes continue when a rack fails", Racks::available));
+                KEPT,
+                THREE,
+                RETIRED,
+                check("rack-can-fail", "writes continue when a rack fails", Racks::available)
+                        .onFailure("A write failed while one rack was down."));
     }
 
     private static Evidence inspected(Evidence evidence) {
         if (!evidence.lastTrial().get(Shop.DOWN).isEmpty()) {
-            throw Verdicts.stopWith(Verdicts.skipped("judged once the other nodes run"));
+            throw Verdicts.stopWith(Verdicts.skipped("the other nodes must be running first"));
         }
         return evidence.lastTrial();
     }

@@ -20,7 +20,7 @@ public final class Rebalances extends Exercise {
             .after(SLOW);
 
     public Rebalances() {
-        super(named("kafka/rebalances")
+        super(withHeadlines(named("kafka/rebalances"))
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "videos-"))
                 .setUp(WorkerGroup::prepare)
@@ -44,5 +44,26 @@ public final class Rebalances extends Exercise {
                                         run -> new ConsumeScenarios(run).crashWithABacklog(),
                                         run -> new ConsumeScenarios(run).joinWithABacklog())
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the number of members", "The given group does not have the expected number of members.")
+                .onFailure("{0} is at most 5000", "A setting of your consumer is higher than the task allows.")
+                .onFailure("{0} is at least 20000", "A setting of your consumer is lower than the task allows.")
+                .onFailure("the member stays in its group", "Your consumer dropped out of its group.")
+                .onFailure(
+                        "member 1 goes on reading at least two of its four partitions",
+                        "Your consumer stopped reading partitions that did not have to move.")
+                .onFailure("the replacement joins the group", "The restarted instance did not join the group.")
+                .onFailure(
+                        "the group keeps two members, with the partitions {0}",
+                        "A restart changed the group's members or their partitions.")
+                .onFailure("each record is processed", "Your consumers left some records unprocessed.")
+                .onFailure(
+                        "two members own two partitions each",
+                        "The partitions were not split evenly between two members.")
+                .onFailure("no record is processed twice", "Your code processed some records twice.")
+                .onFailure("consume runs until it is asked to stop", "consume returned before it was asked to stop.");
     }
 }

@@ -19,7 +19,7 @@ public final class ShareGroups extends Exercise {
             .after(SHARED);
 
     public ShareGroups() {
-        super(named("kafka/share-groups")
+        super(withHeadlines(named("kafka/share-groups"))
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "tasks-"))
                 .setUp(ShareGroup::prepare)
@@ -41,5 +41,18 @@ public final class ShareGroups extends Exercise {
                                         run -> new WorkScenarios(run).crashAnywhere(),
                                         run -> new WorkScenarios(run).killBusyWorker())
                                 .budget(12)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("worker 2", "The second worker got no task while the first was busy.")
+                .onFailure(
+                        "each of the invalid tasks {0} causes one permanent error",
+                        "Your workers did not try each invalid task exactly once.")
+                .onFailure("no task is done twice", "Your workers did a task twice.")
+                .onFailure(
+                        "each of the two tasks with the value {1} gets five attempts",
+                        "Your workers did not retry a task often enough after transient errors.")
+                .onFailure("each task that can succeed is done", "Tasks left the queue without being done.")
+                .onFailure("the lag", "Your workers left tasks in the queue.");
     }
 }

@@ -84,7 +84,7 @@ final class WorkScenarios {
         run.expect(
                 calls == invalid.size(),
                 "each of the invalid tasks {0} causes one permanent error",
-                "they caused {1} together",
+                "these tasks caused {1} permanent errors in total",
                 invalid,
                 calls);
         List<String> repeated = WorkerGroup.repeated(WorkerGroup.processed(run.evidence()));
@@ -104,7 +104,7 @@ final class WorkScenarios {
                 () -> run.evidence().reports(RecordHandler.TRANSIENT_ERROR).size(),
                 attempts -> attempts >= 2 * ATTEMPTS,
                 "each of the two tasks with the value {1} gets five attempts",
-                "they got {0} together",
+                "the two tasks got only {0} attempts in total",
                 failing);
     }
 

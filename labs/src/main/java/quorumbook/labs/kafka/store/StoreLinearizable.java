@@ -10,7 +10,7 @@ import quorumbook.labs.kit.Topics;
 /** The second stage of the store: calls on different copies are linearizable, also on a copy that lags. */
 public final class StoreLinearizable extends Exercise {
     private static final Claim CURRENT = Claim.of(
-                    "reads-are-current", "get sees every write that has returned, also on a copy that lags")
+                    "reads-are-current", "get sees every write that has returned, even on a copy that lags")
             .calling(StoreProject.METHODS);
     private static final Claim LINEARIZABLE = Claim.of(
                     "calls-are-linearizable", "concurrent calls on different copies are linearizable")

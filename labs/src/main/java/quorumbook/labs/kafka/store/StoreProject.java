@@ -28,6 +28,32 @@ final class StoreProject {
 
     private static final Project PROJECT = Project.of(
                     "kafka/store", "replicate", "linearizable", "retries", "snapshots")
+            .promise("replicate", "a write goes through the log", "Your store did not write to the log.")
+            .promise("replicate", "get(…)", "A write did not reach every copy of your store.")
+            .promise(
+                    "replicate",
+                    "a copy that shows a write shows the earlier ones too",
+                    "A copy of your store applied writes out of order.")
+            .promise(
+                    "replicate",
+                    "exactly one compareAndSet from 0 succeeds",
+                    "Two competing calls of compareAndSet got the same result.")
+            .promise(
+                    "linearizable",
+                    "the calls are linearizable",
+                    "Your store returned results that are not linearizable.")
+            .promise(
+                    "retries",
+                    "the repeated call changes nothing, so x stays {0}",
+                    "Your store changed a value when a call was repeated.")
+            .promise(
+                    "retries",
+                    "calls with the same id have the same result",
+                    "Your store gave different results to two calls with the same id.")
+            .promise(
+                    "snapshots",
+                    "snapshot() deletes the log up to and including this copy's write at offset {1}",
+                    "snapshot() did not delete enough of the log.")
             .copies((system, name) -> Call.of("start", system.given("topic"), system.given("snapshots")))
             .action(
                     "put COPY KEY VALUE",
@@ -75,6 +101,10 @@ final class StoreProject {
 
     static Exercise.Builder stage(Exercise.Builder named) {
         return named.stageOf(PROJECT)
+                .onFailure(
+                        "{0} on {1} returns {2}",
+                        "Your store returned a result that does not follow from the earlier writes.")
+                .onFailure("{1} returns", "A call to your store did not return in time.")
                 .given(draw -> draw.word("topic", "store-").word("snapshots", "snapshots-"))
                 .setUp(WorkerGroup::prepare)
                 .setUp(bench -> createTopics(

@@ -115,7 +115,7 @@ final class OrderChecks {
             int old = half.before().get(0).partition();
             Failure failure = inLog(
                     evidence,
-                    "later events with key {0} where the key puts them among {1} partitions: {2}",
+                    "later events with key {0} are in partition {2}, which that key selects among {1} partitions",
                     half.key(),
                     partitions,
                     chosen);
@@ -133,7 +133,9 @@ final class OrderChecks {
                 moved.add(half.key());
             }
         }
-        return TopicsAndOrder.MOVING_KEYS.answer(evidence).compare(moved, "choosing another partition: {0}", moved);
+        return TopicsAndOrder.MOVING_KEYS
+                .answer(evidence)
+                .compare(moved, "these keys moved to another partition: {0}", moved);
     }
 
     static Verdict orderIsPerPartition(Evidence evidence) {
@@ -141,7 +143,7 @@ final class OrderChecks {
         return prediction.compare(
                 "partition",
                 prediction.value().equals("topic")
-                        ? "partitions are read side by side, and nothing orders the events of one among those of another"
+                        ? "partitions are read in parallel, so events in different partitions have no order"
                         : "a key keeps its order only while all its events go to the same place");
     }
 
@@ -152,6 +154,6 @@ final class OrderChecks {
                 .collect(Collectors.toCollection(TreeSet::new));
         return TopicsAndOrder.STILL_IN_ORDER
                 .answer(evidence)
-                .compare(inOrder, "with all events in one partition: {0}", inOrder);
+                .compare(inOrder, "these keys have all their events in one partition: {0}", inOrder);
     }
 }

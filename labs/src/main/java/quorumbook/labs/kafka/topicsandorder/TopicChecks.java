@@ -101,7 +101,7 @@ final class TopicChecks {
             if (first != chosen) {
                 return OrderChecks.inLog(
                                 evidence,
-                                "the first event with key {0} where the key puts it among {1} partitions: {2}",
+                                "the first event with key {0} is in partition {2}, which that key selects among {1} partitions",
                                 key,
                                 partitions,
                                 chosen)

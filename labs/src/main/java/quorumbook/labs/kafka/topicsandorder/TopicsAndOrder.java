@@ -178,22 +178,32 @@ public final class TopicsAndOrder extends Exercise {
         String added = "partitions-were-added-later";
         String moves = "moves-were-foretold";
         return List.of(
-                check(shape, "the topic has all its partitions, three replicas each", TopicChecks::shape),
-                check(keyed, "every event has a key, and each key has events", TopicChecks::everyEventHasAKey),
+                check(shape, "the topic has all its partitions, three replicas each", TopicChecks::shape)
+                        .onFailure("The topic is missing, or has the wrong number of partitions or replicas."),
+                check(keyed, "every event has a key, and each key has events", TopicChecks::everyEventHasAKey)
+                        .onFailure("The events in the topic do not have the required keys."),
                 check(
                                 "partitions-were-foretold",
                                 "you predicted the partition of each key",
                                 TopicChecks::partitionsWerePredicted)
+                        .onFailure("The first events were not written as the task describes.")
+                        .onFailure(
+                                "your answer is locked in before the first event with key {0}",
+                                "You answered after the events had been written.")
                         .after(keyed),
                 check(added, "partitions were added to the topic after it had events", TopicChecks::partitionsWereAdded)
+                        .onFailure("Partitions were not added at the step that the task describes.")
                         .after(shape),
                 check("events-count-up", "each key's events count up within each partition", OrderChecks::eventsCountUp)
+                        .onFailure("The events of a key were not written as the task describes.")
                         .after(added),
                 check(moves, "you predicted which keys choose another partition", OrderChecks::movesWerePredicted)
+                        .onFailure(
+                                "The events after the new partitions are missing, or are not where their keys put them.")
                         .after(added),
                 check(
                         "order-is-per-partition",
-                        "you know within what Kafka keeps the order",
+                        "you know where Kafka guarantees order",
                         OrderChecks::orderIsPerPartition),
                 check(
                                 "moved-keys-lost-their-order",

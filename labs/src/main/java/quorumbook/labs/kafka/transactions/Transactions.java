@@ -22,7 +22,7 @@ public final class Transactions extends Exercise {
             .after(CONVERTED);
 
     public Transactions() {
-        super(named("kafka/transactions")
+        super(withHeadlines(named("kafka/transactions"))
                 .on(Topics.ONE_BROKER)
                 .given(draw -> draw.word("topic", "sales-"))
                 .setUp(WorkerGroup::prepare)
@@ -67,6 +67,22 @@ public final class Transactions extends Exercise {
                                                 .pauseAnywhere()
                                                 .expectExactlyOnce())
                                 .budget(4)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "it commits within five seconds, also while records keep arriving",
+                        "convert did not commit within five seconds.")
+                .onFailure("convert tries to write the result", "convert did not send a result.")
+                .onFailure(
+                        "its input at offset 1 is not skipped",
+                        "convert skipped an input whose result the broker had refused.")
+                .onFailure("the old instance returns or throws", "An instance kept running after it had been replaced.")
+                .onFailure("a read_committed reader gets the results", "convert left a transaction open.")
+                .onFailure(
+                        "each result has the key and the upper-case value of a committed input",
+                        "convert wrote a result that matches no committed input.")
+                .onFailure("each result appears once", "convert did not write each result exactly once.");
     }
 
     private static void twoInstances(Case run) throws Exception {

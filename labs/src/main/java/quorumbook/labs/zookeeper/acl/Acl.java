@@ -90,19 +90,23 @@ public final class Acl extends Exercise {
     @Override
     public List<Check> checks() {
         return List.of(
-                safety("public-is-readable", "anyone can read public", e -> reads(e, ANYONE, "$vault/public", "hello")),
+                safety("public-is-readable", "anyone can read public", e -> reads(e, ANYONE, "$vault/public", "hello"))
+                        .onFailure("An anonymous client could not read the required value from public."),
                 safety(
-                        "app-reads-the-secret",
-                        "app can read the secret",
-                        e -> reads(e, APP, "$vault/secret", e.given("key"))),
+                                "app-reads-the-secret",
+                                "app can read the secret",
+                                e -> reads(e, APP, "$vault/secret", e.given("key")))
+                        .onFailure("The user app could not read the required value from secret."),
                 check(
-                        "secret-is-protected",
-                        "the secret has the rights of the table",
-                        e -> table(e, "$vault/secret", "")),
+                                "secret-is-protected",
+                                "the secret has the rights of the table",
+                                e -> table(e, "$vault/secret", ""))
+                        .onFailure("The rights on secret differ from the table."),
                 check(
-                        "secret-cannot-be-deleted",
-                        "only ops can delete or replace the secret",
-                        e -> table(e, "$vault", "r")));
+                                "secret-cannot-be-deleted",
+                                "only ops can delete or replace the secret",
+                                e -> table(e, "$vault", "r"))
+                        .onFailure("The rights on the parent of secret differ from the table."));
     }
 
     private static Verdict reads(Evidence evidence, String user, String template, String value) {

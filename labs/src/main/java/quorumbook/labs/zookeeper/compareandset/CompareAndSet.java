@@ -39,7 +39,7 @@ public final class CompareAndSet extends Exercise {
 
     /** The first three searches ask more and more of the same situation, so that each check earns its points by itself. */
     public CompareAndSet() {
-        super(named("zookeeper/compare-and-set")
+        super(withHeadlines(named("zookeeper/compare-and-set"))
                 .revision(2)
                 .given(draw ->
                         draw.word("root", "/counters-").number("visits", 20, 90).number("start", 1000, 8999))
@@ -62,6 +62,23 @@ public final class CompareAndSet extends Exercise {
                         NOT_ASSUMED
                                 .holdsWhen("a request is lost", CompareAndSet::lostRequest)
                                 .budget(18)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("increment adds 1 or throws", "increment returned without having added 1.")
+                .onFailure("one call adds at most 1", "Your code repeated a write after its reply was lost.")
+                .onFailure(
+                        "BadVersionException means that nothing was added",
+                        "Your code repeated a write after its reply was lost.")
+                .onFailure("the counter stays the same znode", "Your code deleted the counter.")
+                .onFailure(
+                        "the counter holds a number as text",
+                        "Your code wrote something other than a number to the counter.")
+                .onFailure(
+                        "each write adds 1", "Your code wrote a value that was not the counter's current value plus 1.")
+                .onFailure(
+                        "each call that returns has added 1",
+                        "The counter did not grow by 1 for each call that returned.");
     }
 
     private static Counter conflicts(Case run) throws Exception {

@@ -21,7 +21,7 @@ public final class Configuration extends Exercise {
             .after(REACHES_ALL);
 
     public Configuration() {
-        super(named("zookeeper/configuration")
+        super(withHeadlines(named("zookeeper/configuration"))
                 .revision(2)
                 .given(draw -> draw.word("config", "/config-"))
                 .znode("$config", "")
@@ -53,5 +53,22 @@ public final class Configuration extends Exercise {
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new ConfigScenarios(run).nothingChanges())
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the last report(\"config\", …)", "Your follower did not report the current settings.")
+                .onFailure("the last report", "Your follower did not report the current settings.")
+                .onFailure("exactly one of them gets true", "Two publishers of the same revision got the same result.")
+                .onFailure(
+                        "publish throws, or returns whether it has replaced the settings",
+                        "The result of publish does not match the settings that a follower sees.")
+                .onFailure(
+                        "each report is one whole revision, as it was published",
+                        "Your follower reported settings that nobody had published.")
+                .onFailure("publish accepts revision {0} after revision {1}", "publish refused the next revision.")
+                .onFailure(
+                        "publish refuses revision {0} while the current revision is {1}",
+                        "publish accepted a revision out of order.");
     }
 }

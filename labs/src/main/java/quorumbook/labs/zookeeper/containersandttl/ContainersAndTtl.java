@@ -149,22 +149,26 @@ public final class ContainersAndTtl extends Exercise {
                         "you predicted the fate of a TTL znode with a child",
                         e -> predicted(e, PARENT, "the server never deletes a znode that has children")),
                 check(
-                        "jobs-is-a-container",
-                        "jobs was created as a container",
-                        e -> created(e, "jobs", Kind.CREATED_CONTAINER, 0)),
+                                "jobs-is-a-container",
+                                "jobs was created as a container",
+                                e -> created(e, "jobs", Kind.CREATED_CONTAINER, 0))
+                        .onFailure("The znode jobs was not created as a container."),
                 check(
                                 "server-deleted-jobs",
                                 "the server deleted jobs",
                                 e -> deleted(e, "jobs", "it has a child, or has never had one"))
+                        .onFailure("The server has not deleted jobs by itself.")
                         .after("jobs-is-a-container"),
                 check(
-                        "token-has-its-ttl",
-                        "token was created with the given TTL",
-                        e -> created(e, "token", Kind.CREATED_WITH_TTL, Long.parseLong(e.given("ttl")))),
+                                "token-has-its-ttl",
+                                "token was created with the given TTL",
+                                e -> created(e, "token", Kind.CREATED_WITH_TTL, Long.parseLong(e.given("ttl"))))
+                        .onFailure("The znode token was not created with the given TTL."),
                 check(
                                 "server-deleted-token",
                                 "the server deleted token",
                                 e -> deleted(e, "token", "it has a child, or something keeps setting it"))
+                        .onFailure("The server has not deleted token by itself.")
                         .after("token-has-its-ttl"));
     }
 

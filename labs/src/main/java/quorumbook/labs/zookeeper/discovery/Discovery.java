@@ -54,6 +54,10 @@ public final class Discovery extends Exercise {
                                 .budget(12),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new DiscoverScenarios(run).nothingChanges())
-                                .startedEarly()));
+                                .startedEarly())
+                .onFailure("pick(…)", "Repeated calls of pick() did not return exactly the servers that are online.")
+                .onFailure(
+                        "pick() uses the last known list {0}",
+                        "pick() did not use the last known servers while ZooKeeper was unreachable."));
     }
 }

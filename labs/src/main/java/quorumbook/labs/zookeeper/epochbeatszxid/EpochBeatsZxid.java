@@ -99,7 +99,9 @@ public final class EpochBeatsZxid extends Exercise {
         String elected = "first-and-third-elected";
         String inTime = "predicted-in-time";
         return List.of(
-                check(elected, "zk1 and zk3 elected a leader without zk2", EpochBeatsZxid::firstAndThirdElected),
+                check(elected, "zk1 and zk3 elected a leader without zk2", EpochBeatsZxid::firstAndThirdElected)
+                        .onFailure("zk1 and zk3 have not held their election as the task describes.")
+                        .onFailure("zk3 serves clients, so that its tree can be read", "zk3 is not serving clients."),
                 check(
                                 inTime,
                                 "your answers were locked in before the election",

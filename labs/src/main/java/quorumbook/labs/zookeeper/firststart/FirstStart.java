@@ -54,13 +54,15 @@ public final class FirstStart extends Exercise {
         String inTime = "answers-were-sealed-in-time";
         return List.of(
                 check(
-                        order,
-                        "the servers were started one by one, zk1 first",
-                        e -> StartChecks.of(e).inOrder()),
+                                order,
+                                "the servers were started one by one, zk1 first",
+                                e -> StartChecks.of(e).inOrder())
+                        .onFailure("The servers were not started as the task describes."),
                 check(
                                 "servers-began-empty",
                                 "every server began with nothing on its disk",
                                 e -> StartChecks.of(e).beganEmpty())
+                        .onFailure("A server started with data from an earlier run.")
                         .after(order),
                 check(
                                 inTime,
@@ -86,6 +88,7 @@ public final class FirstStart extends Exercise {
                                 "third-server-leads-all",
                                 "zk3 leads all five servers",
                                 e -> StartChecks.of(e).thirdLeadsAll())
+                        .onFailure("The ensemble does not have zk3 as its leader with four followers.")
                         .after(inTime));
     }
 }

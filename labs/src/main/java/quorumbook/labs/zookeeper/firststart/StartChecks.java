@@ -147,7 +147,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         for (int started = first; started <= last; started++) {
             Optional<Optional<NodeId>> leader = leaderAfter(started);
             if (leader.isEmpty()) {
-                return skipped("judged once zk{0} is started", started);
+                return skipped("start zk{0} first", started);
             }
             Prediction<Optional<NodeId>> prediction =
                     FirstStart.QUESTIONS.get(started - 1).answer(evidence, deadline(started));
@@ -166,7 +166,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
         }
         return started == MAJORITY
                 ? failure.actual(
-                        "{0} leads: they came with (epoch, zxid, server) {1}; epochs and zxids are equal, so the highest number won",
+                        "{0} leads: the first votes, as (epoch, zxid, server), were {1}; epochs and zxids are equal, so the highest number won",
                         leader, firstVotes(servers(started)))
                 : failure.actual(
                         "{0} leads: zk{1} found a leader that a majority follows, and joined it", leader, started);

@@ -37,9 +37,10 @@ public final class FirstWatch extends Exercise {
             new Question<>("child-deleted", "After ls -w, a child is deleted. Which event arrives, if any?", EVENT);
 
     private static final Check IN_PLACE = safety(
-            "znodes-are-in-place",
-            "the shop has price and orders, and is not open yet",
-            TreeChecks.exactly(List.of("$shop", "$shop/price", "$shop/orders"), "$shop/orders"));
+                    "znodes-are-in-place",
+                    "the shop has price and orders, and is not open yet",
+                    TreeChecks.exactly(List.of("$shop", "$shop/price", "$shop/orders"), "$shop/orders"))
+            .onFailure("The shop does not have exactly the required znodes.");
 
     public FirstWatch() {
         super(named("zookeeper/first-watch")
@@ -90,16 +91,19 @@ public final class FirstWatch extends Exercise {
                                 "price-is-watched",
                                 "you are notified of a new price",
                                 e -> notified(e, WatchScript.PRICE, "the value of {0}/price is set"))
+                        .onFailure("No watch of yours fired when the price changed.")
                         .after(IN_PLACE),
                 check(
                                 "orders-are-watched",
                                 "you are notified of a new order",
                                 e -> notified(e, WatchScript.ORDER, "a child of {0}/orders is created"))
+                        .onFailure("No watch of yours fired when an order was created.")
                         .after(IN_PLACE),
                 check(
                                 "opening-is-watched",
                                 "you are notified when the shop opens",
                                 e -> notified(e, WatchScript.OPENING, "{0}/open is created"))
+                        .onFailure("No watch of yours fired when the shop opened.")
                         .after(IN_PLACE));
     }
 

@@ -150,7 +150,7 @@ record FileChecks(Evidence evidence, Plan plan, NodeId server, String name, Stri
             }
             if (written.matches("[$~].*")) {
                 return Optional.of(failure.actual(
-                        "{0}={1}: a server does not replace {2}, it takes the word as it stands",
+                        "{0}={1}: a server does not expand {2}, and reads the value literally",
                         key, written, written.charAt(0)));
             }
             return Optional.of(

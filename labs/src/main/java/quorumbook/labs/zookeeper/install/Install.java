@@ -71,32 +71,42 @@ public final class Install extends Exercise {
         String files = "files-name-their-places";
         return List.of(
                 check(
-                        files,
-                        "each server has its zoo.cfg, with the folders and the client port of the table",
-                        FileChecks::places),
+                                files,
+                                "each server has its zoo.cfg, with the folders and the client port of the table",
+                                FileChecks::places)
+                        .onFailure("A zoo.cfg is missing, or has a wrong folder, client address or client port."),
                 check(
                                 "server-lines-are-one-list",
                                 "all three files have one list of servers, with the ports of the table",
                                 FileChecks::serverLines)
+                        .onFailure("The server lines of a zoo.cfg are missing or wrong.")
                         .after(files),
                 check("myid-tells-who", "each server finds its number in its own dataDir", FileChecks::myid)
+                        .onFailure("A server cannot read its own number from myid.")
                         .after(files),
                 check(
                                 "settings-are-those-of-the-table",
                                 "all three servers have the tick and the limits of the table",
                                 FileChecks::settings)
+                        .onFailure("A server's tick or limits differ from the table.")
                         .after(files),
                 check(
-                        "one-leads-and-two-follow",
-                        "started from your files, one server leads and two follow, also after a restart",
-                        e -> RunChecks.of(e).oneLeadsAndTwoFollow()),
+                                "one-leads-and-two-follow",
+                                "started from your files, one server leads and two follow, also after a restart",
+                                e -> RunChecks.of(e).oneLeadsAndTwoFollow())
+                        .onFailure("The servers did not form an ensemble of one leader and two followers.")
+                        .onFailure(
+                                "what was written before the restart is there after it",
+                                "The ensemble lost a write in the restart."),
                 check(
-                        "log-and-snapshots-lie-apart",
-                        "the transaction log is in dataLogDir, the snapshots in dataDir",
-                        e -> RunChecks.of(e).logAndSnapshotsAreApart()),
+                                "log-and-snapshots-lie-apart",
+                                "the transaction log is in dataLogDir, the snapshots in dataDir",
+                                e -> RunChecks.of(e).logAndSnapshotsAreApart())
+                        .onFailure("A server's transaction log or snapshots are not in the required folder."),
                 check(
-                        "ensemble-has-three-voters",
-                        "every server says that the ensemble has three voters",
-                        e -> RunChecks.of(e).hasThreeVoters()));
+                                "ensemble-has-three-voters",
+                                "every server says that the ensemble has three voters",
+                                e -> RunChecks.of(e).hasThreeVoters())
+                        .onFailure("A server does not list exactly the three voters."));
     }
 }

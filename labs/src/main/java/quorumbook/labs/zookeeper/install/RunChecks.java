@@ -27,7 +27,7 @@ record RunChecks(Evidence evidence) {
     static RunChecks of(Evidence evidence) {
         evidence.get(InstalledFiles.LOOKED);
         if (!evidence.has(InstallRun.STARTED) && !evidence.has(InstallRun.HINDERED)) {
-            throw stopWith(skipped("judged once servers can be started from the files"));
+            throw stopWith(skipped("the servers cannot be started from these files yet"));
         }
         return new RunChecks(evidence);
     }
@@ -39,7 +39,7 @@ record RunChecks(Evidence evidence) {
     }
 
     private RuntimeException missing(String why, Object... arguments) {
-        return stopWith(died().map(server -> skipped("judged once {0} runs", server))
+        return stopWith(died().map(server -> skipped("{0} must be running first", server))
                 .orElseGet(() -> unknownThen(
                         "/check again; see /logs zk1 100",
                         "{0}",
@@ -93,8 +93,7 @@ record RunChecks(Evidence evidence) {
                 .at(InstallRun.role(NodeId.zk(1), start));
         throw stopWith(
                 Collections.frequency(roles, Role.STANDALONE) == 3
-                        ? failure.actual(
-                                "{0}: three ensembles of one, of which none knows what the others hold", described)
+                        ? failure.actual("{0}: each server runs alone, and shares no data with the others", described)
                         : failure.actual("{0}", described));
     }
 

@@ -39,17 +39,27 @@ public final class JavaClient extends Exercise {
             .after(CREATES);
     private static final Claim READS_TEXT = Claim.of(
                     "read-returns-the-text", "read returns the text of a znode", Checks.completes(READ))
+            .onFailure("read did not return the znode's text.")
             .after(CREATES);
     private static final Claim READS_NULL = Claim.of(
                     "read-returns-null", "read returns null if there is no such znode", Checks.completes(MISSING))
+            .onFailure("read did not return null for a missing znode.")
             .after(CREATES);
 
     public JavaClient() {
-        super(named("zookeeper/java-client")
+        super(withHeadlines(named("zookeeper/java-client"))
                 .given(draw -> draw.word("app", "/app-"))
                 .znode("$app", "")
                 .program(1, CREATES, OVERWRITES, READS_TEXT, READS_NULL)
                 .script(JavaClient::script));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("put creates a persistent znode", "put did not create a persistent znode.")
+                .onFailure(
+                        "put keeps {0}, so its dataVersion goes up from 1",
+                        "put did not update the existing znode in place.")
+                .onFailure("after put, {0} holds {1} in UTF-8", "After put, the znode did not hold the given text.");
     }
 
     /** The task names no faults, so this is a script. Each path is used again after a change, which a cache would miss. */

@@ -100,7 +100,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Standing standing = standing(server.number());
         long lag = standings.containsKey(NodeId.zk(1)) ? standing.behind(standing(1)) : 0;
         if (lag < 0) {
-            return Message.of("{0} not of the same history as zk1", standing);
+            return Message.of("the history of {0} differs from that of zk1", standing);
         }
         return lag == 0 ? standing.toString() : Message.of("{0} {1} behind", standing, lag);
     }
@@ -175,7 +175,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
                         .wrong()
                         .see("/logs zk4 100")
                         .actual(
-                                "zk2 leads: they came with (epoch, zxid, server) {0}",
+                                "zk2 leads: the first votes, as (epoch, zxid, server), were {0}",
                                 List.of(standing(1), standing(2), standing(4)));
     }
 

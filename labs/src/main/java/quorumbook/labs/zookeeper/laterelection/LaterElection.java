@@ -159,20 +159,25 @@ public final class LaterElection extends Exercise {
         String behind = "two-missed-one-transaction";
         String leads = "second-server-leads";
         return List.of(
-                undisturbed(led, "zk3 led before it failed", ElectionChecks::thirdLedBefore),
+                undisturbed(led, "zk3 led before it failed", ElectionChecks::thirdLedBefore)
+                        .onFailure("The sequence of leaders so far differs from the task."),
                 undisturbed(
                                 behind,
                                 "zk4 and zk5 missed one transaction, zk1, zk2 and zk3 have it",
                                 ElectionChecks::twoMissedOneTransaction)
+                        .onFailure("zk4 and zk5 were not exactly one transaction behind the other three.")
                         .after(led),
                 undisturbed("third-and-fifth-are-down", "zk3 and zk5 are down", ElectionChecks::thirdAndFifthAreDown)
+                        .onFailure("zk3 or zk5 is still running.")
                         .after(behind),
                 undisturbed(leads, "zk2 leads in the next epoch, zk1 and zk4 follow", ElectionChecks::secondLeads)
+                        .onFailure("zk2 is not leading zk1 and zk4 in the next epoch.")
                         .after(behind),
                 undisturbed(
                                 "last-write-survived",
                                 "zk4 has the write that it had missed",
                                 ElectionChecks::lastWriteSurvived)
+                        .onFailure("zk4 does not have the required value from the last write before zk3 failed.")
                         .after(leads),
                 check(
                         "answers-were-sealed-in-time",

@@ -31,9 +31,11 @@ public final class LeaderFencing extends Exercise {
             .after(LEADS);
     static final Claim ONE_LEADER = Claim.of(
                     "one-leader-at-a-time", "candidates that wait do not write", LeaderFencing::oneLeader)
+            .onFailure("More than one candidate wrote.")
             .after(TAKES_OVER);
     static final Claim ONE_TOKEN = Claim.of(
                     "one-token-for-each-term", "a leader keeps its token", LeaderFencing::keepsItsToken)
+            .onFailure("A leader's token changed during its term.")
             .after(ONE_LEADER);
     static final Claim TOKENS_GROW = Claim.of(
                     "late-write-is-refused",
@@ -44,15 +46,29 @@ public final class LeaderFencing extends Exercise {
                     "old-leader-steps-down",
                     "a leader stops writing once its session has expired",
                     LeaderFencing::stepsDown)
+            .onFailure("A leader kept writing after its session had expired.")
             .after(ONE_LEADER);
 
     public LeaderFencing() {
-        super(named("zookeeper/leader-fencing")
+        super(withHeadlines(named("zookeeper/leader-fencing"))
                 .on(Ensemble.standalone(), Capability.PAUSE_PROGRAM)
                 .given(draw -> draw.word("election", "/election-"))
                 .znode("$election", "")
                 .program(3, LEADS, TAKES_OVER, ONE_LEADER, ONE_TOKEN, TOKENS_GROW, STEPS_DOWN)
                 .script(trial -> new LeadScript(trial).run()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("report(\"write\", token)", "Your leader did not keep writing.")
+                .onFailure("it writes about every 100 ms", "Your leader did not write about every 100 ms.")
+                .onFailure("one of the living candidates writes", "None of the remaining candidates began to write.")
+                .onFailure(
+                        "when {0}, another candidate begins to write",
+                        "None of the remaining candidates began to write.")
+                .onFailure(
+                        "each leader has a higher token than the one before",
+                        "Your tokens are not guaranteed to grow from one leader to the next.")
+                .onFailure("the token is a long", "Your code reported a token that is not a long.");
     }
 
     private static Verdict takesOver(Evidence evidence) {

@@ -54,7 +54,7 @@ public final class LoadBalancing extends Exercise {
 
     /** The experiment for the question comes early, so that a later failure does not hide its result. */
     public LoadBalancing() {
-        super(named("zookeeper/load-balancing")
+        super(withHeadlines(named("zookeeper/load-balancing"))
                 .revision(2)
                 .given(draw -> draw.word("pool", "/pool-"))
                 .asks(SHARE)
@@ -79,6 +79,26 @@ public final class LoadBalancing extends Exercise {
                         NOT_TWICE
                                 .holdsWhen("the connection is lost", LoadBalancing::loss)
                                 .budget(18)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "it gets from 1 to {0} of the next {1} requests",
+                        "A new server got too few or too many requests.")
+                .onFailure(
+                        "one request adds at most 1 to the counts",
+                        "Your code repeated a write after its reply was lost.")
+                .onFailure("the pool has the servers {0}", "The pool does not have the expected servers.")
+                .onFailure("each server's znode holds its count as text", "Your code did not store a count as text.")
+                .onFailure(
+                        "it gets a fair share from the start", "addServer started the new server with too low a count.")
+                .onFailure("no access is lost", "Your code overwrote a count with an outdated value.")
+                .onFailure(
+                        "each call adds 1 to the server that it returns",
+                        "choose did not add exactly 1 to the server that it returned.")
+                .onFailure(
+                        "each request goes to a server with the lowest count",
+                        "choose did not add 1 to a server with the lowest count.");
     }
 
     /** 10 sorts before 9 as text. */

@@ -10,17 +10,20 @@ public final class Lock extends Exercise {
             .calling("work(String lock)");
     static final Claim RECOVERS =
             Claim.of("one-znode-after-a-lost-reply", "a copy that got no reply to its create waits with one znode");
-    static final Claim ONE_HOLDER = Claim.of("one-holder-at-a-time", "one copy at a time holds the lock");
-    static final Claim IN_ORDER =
-            Claim.of("first-come-first-served", "the copies get the lock in the order in which they came");
+    static final Claim ONE_HOLDER = Claim.of("one-holder-at-a-time", "one copy at a time holds the lock")
+            .onFailure("A copy of your program took the lock before its turn.");
+    static final Claim IN_ORDER = Claim.of(
+                    "first-come-first-served", "the copies get the lock in the order in which they came")
+            .onFailure("A copy of your program waited for one that came after it.");
     static final Claim FOLLOWS = Claim.of("the-next-one-follows", "each copy does its work, and the next one follows");
-    static final Claim ONE_WOKEN =
-            Claim.of("one-is-woken-at-a-time", "when a znode of the queue goes, only one copy is notified");
+    static final Claim ONE_WOKEN = Claim.of(
+                    "one-is-woken-at-a-time", "when a znode of the queue goes, only one copy is notified")
+            .onFailure("A waiting copy watched something other than its predecessor.");
     private static final Claim STOPS =
             Claim.of("stops-when-cut-off", "a copy that has lost the lock does not go on with its work");
 
     public Lock() {
-        super(named("zookeeper/lock")
+        super(withHeadlines(named("zookeeper/lock"))
                 .revision(2)
                 .given(draw -> draw.word("locks", "/locks-"))
                 .znode("$locks", "")
@@ -51,5 +54,32 @@ public final class Lock extends Exercise {
                                         LockScenarios::holderLosesItsZnode,
                                         LockScenarios::secondHolderExpires)
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "{1} has an ephemeral sequential znode directly below the lock",
+                        "A copy of your program has no ephemeral sequential znode in the queue.")
+                .onFailure(
+                        "{0} sends no requests until its watch fires",
+                        "A copy of your program kept sending requests while it waited.")
+                .onFailure(
+                        "{1} has one znode, and watches its predecessor or acquires the lock",
+                        "A copy neither took the lock nor waited with one znode and a watch on its predecessor.")
+                .onFailure(
+                        "{0} waits for its turn and does its work",
+                        "A copy of your program ended before it had done its work.")
+                .onFailure(
+                        "the call of {1} returns after released", "work did not return after it had reported released.")
+                .onFailure(
+                        "{1} deletes its znode after its work", "A copy of your program left its znode in the queue.")
+                .onFailure(
+                        "{1} reports acquired, use, released",
+                        "A copy did not report acquired, use and released, in that order.")
+                .onFailure(
+                        "the holder's znode stays until the holder has reported released",
+                        "The holder's znode was gone before it had reported released.")
+                .onFailure("the call of {1} returns or throws", "work did not end after it had lost the lock.")
+                .onFailure("{0} skips its work", "A copy of your program did its work after it had lost the lock.");
     }
 }

@@ -52,6 +52,12 @@ public final class Membership extends Exercise {
                                 .budget(6),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new GroupScenarios(run).nothingChanges())
-                                .startedEarly()));
+                                .startedEarly())
+                .onFailure(
+                        "the last report(\"members\", …)",
+                        "The observer did not report the current members with their status.")
+                .onFailure(
+                        "it joins again with its last status, as {0}",
+                        "A member joined again with an outdated status."));
     }
 }

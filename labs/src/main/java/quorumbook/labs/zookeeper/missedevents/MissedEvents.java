@@ -99,7 +99,10 @@ public final class MissedEvents extends Exercise {
                                 .budget(9),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new MirrorScenarios(run).nothingChanges())
-                                .startedEarly()));
+                                .startedEarly())
+                .onFailure(
+                        "the last report(\"mirror\", …)",
+                        "Your mirror did not report the current children with their values."));
     }
 
     private static void experiment(Trial trial) throws Exception {

@@ -110,11 +110,16 @@ public final class MissingServer extends Drill {
     public List<Check> checks() {
         return List.of(
                 check(
-                        "three-servers-vote",
-                        "all three servers serve as voters of one ensemble",
-                        MissingServer::threeServersVote),
-                safety("znodes-survive", "the application's znodes are unchanged", MissingServer::znodesSurvive),
-                safety("quorum-was-kept", "two servers were in service at all times", MissingServer::quorumWasKept));
+                                "three-servers-vote",
+                                "all three servers serve as voters of one ensemble",
+                                MissingServer::threeServersVote)
+                        .onFailure("Not all three servers are serving clients.")
+                        .onFailure(
+                                "each server runs with the voters {0}", "A server runs with the wrong list of voters."),
+                safety("znodes-survive", "the application's znodes are unchanged", MissingServer::znodesSurvive)
+                        .onFailure("The application's znodes are not as it left them."),
+                safety("quorum-was-kept", "two servers were in service at all times", MissingServer::quorumWasKept)
+                        .onFailure("More than one server was out of service at the same time."));
     }
 
     private static Verdict threeServersVote(Evidence evidence) {
@@ -136,7 +141,7 @@ public final class MissingServer extends Drill {
 
     private static Verdict znodesSurvive(Evidence evidence) {
         if (evidence.get(EnsembleState.SERVING).isEmpty()) {
-            return Verdicts.skipped("judged once a server serves");
+            return Verdicts.skipped("a server must be serving clients first");
         }
         List<String> lost = evidence.get(EnsembleState.LOST);
         Failure failure = evidence.expected("{0} and its children are unchanged", evidence.given("jobs"))

@@ -34,7 +34,7 @@ public final class Multi extends Exercise {
             .after(ONE_TRANSACTION);
 
     public Multi() {
-        super(named("zookeeper/multi")
+        super(withHeadlines(named("zookeeper/multi"))
                 .revision(2)
                 .given(draw -> draw.word("bank", "/bank-"))
                 .znode("$bank/status", "open")
@@ -56,6 +56,21 @@ public final class Multi extends Exercise {
                         STAYS_CLOSED
                                 .holdsWhen("another client closes the bank meanwhile", Multi::closed)
                                 .budget(12)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "{0} holds a balance as decimal text",
+                        "After transfer, an account did not hold a balance as decimal text.")
+                .onFailure(
+                        "transfer returns {0}, with the balances {1} and a journal of {2}",
+                        "transfer returned the wrong result, or left wrong balances or journal entries.")
+                .onFailure("status stays {0}", "transfer changed the bank's status.")
+                .onFailure(
+                        "the journal keeps one child for each transfer", "transfer created an ephemeral journal entry.")
+                .onFailure(
+                        "both accounts and the journal entry have the same mZxid",
+                        "transfer did not make all its changes in one transaction.");
     }
 
     /** The same transfer twice, and then a whole balance in the other direction. */

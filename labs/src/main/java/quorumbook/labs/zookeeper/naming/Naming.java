@@ -29,7 +29,7 @@ public final class Naming extends Exercise {
             .after(LISTS_THE_LIVING);
 
     public Naming() {
-        super(named("zookeeper/naming")
+        super(withHeadlines(named("zookeeper/naming"))
                 .revision(2)
                 .given(draw -> draw.word("service", "/orders-"))
                 .znode("$service", "")
@@ -42,6 +42,18 @@ public final class Naming extends Exercise {
                                 .alsoTests(UNIQUE),
                         ONE_ENTRY.holdsWhen("a reply is lost", run -> loss(run, lostReply())),
                         REGISTERED.holdsWhen("a request is lost", run -> loss(run, lostRequest()))));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("lookup(…)", "lookup did not return exactly the addresses of the living servers.")
+                .onFailure("each registration gets a new id", "Two registrations got the same id.")
+                .onFailure("lookup still lists {0}", "lookup left out a living server.")
+                .onFailure(
+                        "the server has an ephemeral znode once register has returned",
+                        "register returned although the server had no ephemeral znode.")
+                .onFailure(
+                        "each living server has one ephemeral znode",
+                        "Your code did not leave exactly one ephemeral znode for each living server.");
     }
 
     private static void oneServer(Case run) throws Exception {

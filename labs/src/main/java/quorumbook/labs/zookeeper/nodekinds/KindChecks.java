@@ -46,7 +46,7 @@ record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, 
                         missing, name, Siblings.suffix(number));
             }
         }
-        return failure.actual("there then: {0}; missing: {1}", children, missing);
+        return failure.actual("these existed when you answered: {0}; missing: {1}", children, missing);
     }
 
     Verdict oneSession() {

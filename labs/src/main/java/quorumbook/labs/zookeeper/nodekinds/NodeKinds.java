@@ -145,38 +145,45 @@ public final class NodeKinds extends Exercise {
         String oneSession = "ephemerals-had-one-session";
         return List.of(
                 safety(
-                        kept,
-                        "the parent is still the one that the lab created",
-                        TreeChecks.kept("$parent", PARENT_CZXID)),
+                                kept,
+                                "the parent is still the one that the lab created",
+                                TreeChecks.kept("$parent", PARENT_CZXID))
+                        .onFailure("The parent that the lab created was deleted."),
                 check(
                                 "deleted-numbers-are-not-reused",
                                 "you predicted the number that follows a deleted one",
                                 SuffixChecks::afterDelete)
+                        .onFailure("The steps before or after your answer differ from the task.")
                         .after(kept),
                 check(
                                 "plain-znodes-are-counted",
                                 "you predicted the number that follows a plain znode",
                                 SuffixChecks::afterPlain)
+                        .onFailure("The steps before or after your answer differ from the task.")
                         .after(kept),
                 check(
                                 four,
                                 "all four kinds were there at the same moment",
                                 e -> KindChecks.of(e).fourKindsAtOnce())
+                        .onFailure("Not all four kinds of znode existed when you answered.")
                         .after(kept),
                 check(
                                 oneSession,
                                 "both ephemeral znodes belonged to one session",
                                 e -> KindChecks.of(e).oneSession())
+                        .onFailure("The ephemeral znodes did not belong to one session.")
                         .after(four),
                 check(
                                 "ephemerals-left-with-their-session",
                                 "the ephemeral znodes left with their session, not before it",
                                 e -> KindChecks.of(e).leftWithTheirSession())
+                        .onFailure("The ephemeral znodes have not been removed by the end of their session.")
                         .after(oneSession),
                 check(
                                 "persistent-ones-stayed",
                                 "the persistent znodes are still there",
                                 e -> KindChecks.of(e).persistentOnesStayed())
+                        .onFailure("A persistent znode was deleted.")
                         .after(four),
                 check(
                                 "you-foretold-what-stays",

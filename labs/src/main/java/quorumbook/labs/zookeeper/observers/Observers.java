@@ -108,8 +108,10 @@ public final class Observers extends Exercise {
         String voters = "branch-is-not-needed";
         String members = "all-five-are-members";
         return List.of(
-                check(voters, "any two servers of the data centre are a majority", Observers::branchIsNotNeeded),
+                check(voters, "any two servers of the data centre are a majority", Observers::branchIsNotNeeded)
+                        .onFailure("Two servers of the data centre are not always a majority of the voters."),
                 check(members, "zk4 and zk5 are still members", Observers::allAreMembers)
+                        .onFailure("A server is missing from the list of members.")
                         .after(voters),
                 check(
                                 "one-down-was-predicted",
@@ -127,7 +129,7 @@ public final class Observers extends Exercise {
                                         e,
                                         TWO_DOWN,
                                         "neither",
-                                        "neither worked: one of three voters is no majority, and an observer without a leader serves no client"))
+                                        "neither worked: one of three voters is not a majority, and an observer without a leader serves no client"))
                         .after(members));
     }
 
@@ -165,7 +167,7 @@ public final class Observers extends Exercise {
             Evidence evidence, Question<String> question, String explained, String explanation) {
         Prediction<String> prediction = question.answer(evidence);
         if (evidence.lastTrial().get(Trial.END) == Trial.End.EARLY) {
-            return Verdicts.skipped("judged once both questions are answered");
+            return Verdicts.skipped("answer both questions first");
         }
         return prediction.compareIfUsual(
                 evidence.phase(OUTAGE).get(POSSIBLE.of(question.id())), explained, explanation);

@@ -88,12 +88,15 @@ public final class OnDisk extends Exercise {
                                 .answer(e)
                                 .compare(
                                         e.get(Accident.IN_SNAPSHOT),
-                                        "the snapshot has another number of orders; later changes are only in the log")),
-                check(undone, "zk1 runs, and no delete of the accident is left", OnDisk::accidentWasUndone),
+                                        "the snapshot has a different number of orders; later changes are only in the log")),
+                check(undone, "zk1 runs, and no delete of the accident is left", OnDisk::accidentWasUndone)
+                        .onFailure("The deleted orders have not been restored from the server's files.")
+                        .onFailure("zk1 runs with the recovered orders", "zk1 is not running."),
                 check(
                                 "earlier-writes-were-kept",
                                 "the orders are exactly as before the accident",
                                 OnDisk::earlierWritesWereKept)
+                        .onFailure("The znodes differ from their state before the accident.")
                         .after(undone));
     }
 

@@ -24,7 +24,7 @@ public final class OneShotWatches extends Exercise {
             .after(FIRST_VALUE);
 
     public OneShotWatches() {
-        super(named("zookeeper/one-shot-watches")
+        super(withHeadlines(named("zookeeper/one-shot-watches"))
                 .revision(2)
                 .given(OneShotWatches::draw)
                 .znode("$price", "$first")
@@ -46,6 +46,24 @@ public final class OneShotWatches extends Exercise {
                                 .startedEarly(),
                         NEWEST.holdsWhen("the value changes many times", run -> new FollowScenarios(run).bursts())
                                 .alsoTests(VALUES_WERE_READ, NO_POLLING)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the last value reported", "Your code's latest report is not the znode's current value.")
+                .onFailure(
+                        "one watch is on the znode after you have reported its newest value",
+                        "Your code did not leave exactly one watch on the znode.")
+                .onFailure(
+                        "you send at most 4 requests for each change, and 10 more", "Your code sent too many requests.")
+                .onFailure(
+                        "you report only values of the znode", "Your code reported a value that the znode never had.")
+                .onFailure(
+                        "you report values in the order of the writes",
+                        "Your code reported an older value after a newer one.")
+                .onFailure(
+                        "you call report at most once for each read",
+                        "Your code reported more often than it read the znode.");
     }
 
     private static Given.Drawing draw(Given.Drawing draw) {

@@ -21,7 +21,7 @@ public final class PersistentWatches extends Exercise {
             .after(FOLLOWS);
 
     public PersistentWatches() {
-        super(named("zookeeper/persistent-watches")
+        super(withHeadlines(named("zookeeper/persistent-watches"))
                 .revision(2)
                 .given(draw -> draw.word("site", "/site-"))
                 .znode("$site/eu/rack1", "on")
@@ -48,5 +48,14 @@ public final class PersistentWatches extends Exercise {
                                 "a znode changes while the cache loads",
                                 run -> new CacheScenarios(run).changesWhileLoading(),
                                 run -> new CacheScenarios(run).changeDuringFirstReport())));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the last report(\"cache\", …)", "Your cache did not report the current state of the tree.")
+                .onFailure(
+                        "the cache watches {0} and nothing below it",
+                        "Your cache does not have exactly one watch, on the root.")
+                .onFailure("a change causes no read", "Your cache kept reading after it was stopped.");
     }
 }

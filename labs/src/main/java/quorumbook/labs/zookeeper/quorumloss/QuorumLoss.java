@@ -48,15 +48,17 @@ public final class QuorumLoss extends Exercise {
                     "write-in-flight-is-stored-once",
                     "a write that the outage interrupts is stored once",
                     e -> once(e, OutageScript.IN_FLIGHT, "was sent as the majority failed"))
+            .onFailure("append did not store an entry exactly once.")
             .after(WAITS);
     private static final Claim LATER_STORED_ONCE = Claim.of(
                     "write-during-the-outage-is-stored-once",
                     "a write that begins in the outage is stored once",
                     e -> once(e, OutageScript.DURING, "began without a majority"))
+            .onFailure("append did not store an entry exactly once.")
             .after(WAITS);
 
     public QuorumLoss() {
-        super(named("zookeeper/quorum-loss")
+        super(withHeadlines(named("zookeeper/quorum-loss"))
                 .on(
                         Ensemble.of(4)
                                 .with(ServerSettings.DEFAULT
@@ -68,6 +70,17 @@ public final class QuorumLoss extends Exercise {
                 .znode("$log", "")
                 .program(2, TOLERANCE_PREDICTED, READS_PREDICTED, WORKS, WAITS, STORED_ONCE, LATER_STORED_ONCE)
                 .script(trial -> new OutageScript(trial).run()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure(
+                        "the log has one entry for {0} once append has returned",
+                        "append did not store an entry exactly once.")
+                .onFailure("the log after append(…)", "After append, the log did not have the expected entries.")
+                .onFailure("the entry for {0} is persistent", "append stored an entry in an ephemeral znode.")
+                .onFailure(
+                        "without a majority, append(…) does not return",
+                        "append returned while the ensemble had no majority.");
     }
 
     private static Verdict toleranceWasPredicted(Evidence evidence) {

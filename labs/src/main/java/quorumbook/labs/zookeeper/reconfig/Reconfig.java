@@ -91,13 +91,16 @@ public final class Reconfig extends Exercise {
     public List<Check> checks() {
         String replaced = "members-were-replaced";
         return List.of(
-                check(replaced, "zk3, zk4 and zk5 are the only members, and all vote", Reconfig::membersWereReplaced),
+                check(replaced, "zk3, zk4 and zk5 are the only members, and all vote", Reconfig::membersWereReplaced)
+                        .onFailure("The ensemble does not consist of exactly the voters zk3, zk4 and zk5."),
                 check("only-the-members-run", "the members run, and zk1 and zk2 are stopped", Reconfig::onlyMembersRun)
+                        .onFailure("A member is not in service, or a removed server has not been stopped.")
                         .after(replaced),
                 check(
                                 "one-failure-was-always-tolerated",
                                 "one more voter could have failed at any time",
                                 Reconfig::failureWasTolerated)
+                        .onFailure("At one point, the ensemble could not have survived the failure of another voter.")
                         .after(replaced));
     }
 

@@ -116,17 +116,21 @@ public final class RollingRestart extends Exercise {
                         "you named the leader before the first restart",
                         RollingRestart::leaderWasNamed),
                 check(
-                        restarted,
-                        "each server was stopped cleanly and started again, once",
-                        RollingRestart::eachWasRestarted),
+                                restarted,
+                                "each server was stopped cleanly and started again, once",
+                                RollingRestart::eachWasRestarted)
+                        .onFailure("A server was not restarted cleanly exactly once."),
                 check(single, "you stopped one server at a time", RollingRestart::oneDownAtATime)
+                        .onFailure("More than one server was out of service at the same time.")
                         .after(restarted),
                 check(last, "the leader was restarted last", RollingRestart::leaderWentLast)
+                        .onFailure("The leader was not restarted last.")
                         .after(single),
                 check(
                                 "majority-was-kept",
                                 "each follower was back before the next server stopped",
                                 RollingRestart::majorityWasKept)
+                        .onFailure("You stopped a server before the previous one was back in service.")
                         .after(last));
     }
 

@@ -15,9 +15,47 @@ final class Stages {
     static final String ROOT = "jobs";
     static final String SIGNATURE = "runMaster(String root)";
 
-    static final Project PROJECT =
-            ManualJobs.addActions(Project.of("zookeeper/scheduler", "assign", "reassign", "take-over", "fencing")
-                    .copies((system, name) -> runMaster(system.given(ROOT))));
+    static final Project PROJECT = ManualJobs.addActions(Project.of(
+                    "zookeeper/scheduler", "assign", "reassign", "take-over", "fencing")
+            .promise(
+                    "assign",
+                    "each task runs on one worker",
+                    "Your master assigned a task that another worker was running.")
+            .promise(
+                    "assign",
+                    "an assignment has the name of its task",
+                    "Your master assigned a task that does not exist.")
+            .promise(
+                    "assign",
+                    "the assignment of {0} holds its command \"{1}\"",
+                    "Your master did not copy a task's command into its assignment.")
+            .promise(
+                    "assign",
+                    "a master only reads tasks, workers and done",
+                    "Your master changed a znode that it may only read.")
+            .promise(
+                    "assign",
+                    "your program sends no requests",
+                    "Your code kept sending requests while nothing changed.")
+            .promise(
+                    "reassign",
+                    "the folders of dead workers are deleted",
+                    "Your master did not delete the folder of a dead worker.")
+            .promise(
+                    "reassign", "no finished task runs again", "Your master assigned a task that was already finished.")
+            .promise(
+                    "reassign",
+                    "a live worker keeps its folder and its tasks",
+                    "Your master deleted the folder or a task of a live worker.")
+            .promise(
+                    "take-over",
+                    "the active master owns an ephemeral child of election",
+                    "A master assigned tasks without an ephemeral znode in election.")
+            .promise(
+                    "take-over",
+                    "a master deletes only its own znode in election",
+                    "A master deleted the active master's znode in election.")
+            .copies((system, name) -> runMaster(system.given(ROOT))));
 
     /** A killed or paused master must keep its session until the lab ends it, whichever timeout it asked for. */
     private static final ServerSettings SETTINGS = ServerSettings.DEFAULT.with("minSessionTimeout", "10000");
@@ -39,6 +77,14 @@ final class Stages {
 
     static Exercise.Builder define(Exercise.Builder stage) {
         return stage.stageOf(PROJECT)
+                .onFailure(
+                        "each unfinished task is assigned to a live worker",
+                        "Your master left a task without a live worker.")
+                .onFailure(
+                        "only the active master changes anything outside election",
+                        "A master changed a znode while another master was active.")
+                .onFailure(
+                        "{1} joins the election again", "A master that lost its place did not join the election again.")
                 .on(Ensemble.standalone().with(SETTINGS))
                 .given(draw -> draw.word(ROOT, "/jobs-"))
                 .znode("$" + ROOT, "")

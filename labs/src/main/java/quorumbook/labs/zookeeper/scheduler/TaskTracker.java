@@ -160,9 +160,17 @@ final class TaskTracker {
                         worker);
             }
         } else if (!unfinished.contains(task)) {
-            violated("no finished task runs again", "{0} assigned a task that {1} had finished", path, earlier);
+            violated(
+                    "no finished task runs again",
+                    "your master created {0}, although {1} had finished that task",
+                    path,
+                    earlier);
         } else if (liveWorkers.contains(earlier)) {
-            violated("each task runs on one worker", "{0} assigned a task while {1} was running it", path, earlier);
+            violated(
+                    "each task runs on one worker",
+                    "your master assigned a task while {1} was running it, by creating {0}",
+                    path,
+                    earlier);
         }
     }
 

@@ -122,7 +122,7 @@ final class KilledClient {
                 : prediction
                         .wrong()
                         .actual(
-                                "from {0} to {1} ms: the timeout of {2} ms runs from the client's last message and ends with a tick; /reset to answer again",
+                                "the right answer is {0} to {1} ms: the timeout of {2} ms runs from the client's last message and ends with a tick; /reset to answer again",
                                 least, most, granted);
     }
 

@@ -27,7 +27,7 @@ public final class SessionsAndExpiry extends Exercise {
             .after(REGISTERED);
 
     public SessionsAndExpiry() {
-        super(named("zookeeper/sessions")
+        super(withHeadlines(named("zookeeper/sessions"))
                 .revision(2)
                 .given(draw -> draw.word("members", "/members-").number("asked", 300, 600))
                 .asks(KilledClient.GRANTED, KilledClient.GONE)
@@ -53,5 +53,28 @@ public final class SessionsAndExpiry extends Exercise {
                                 .budget(16)
                                 .parallelism(12)
                                 .startedEarly()));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("there is one znode below the folder", "Your code did not register a znode.")
+                .onFailure(
+                        "the znode is ephemeral, so that it goes with its session",
+                        "Your code registered a persistent znode.")
+                .onFailure(
+                        "the program opens its session with connectString()",
+                        "Your code used a session that it had not opened with connectString().")
+                .onFailure("the session has a timeout of at least {0} ms", "Your session's timeout is too short.")
+                .onFailure(
+                        "the same session goes on after a cut",
+                        "Your code did not continue its session after a short disconnection.")
+                .onFailure(
+                        "the session and its znode {0} stay",
+                        "Your code gave up its session or its znode after a short disconnection.")
+                .onFailure(
+                        "a new session has one znode within {1} s",
+                        "Your code did not register again after its session had expired.")
+                .onFailure(
+                        "there is at most one znode at any time",
+                        "Your code had several znodes registered at the same time.");
     }
 }

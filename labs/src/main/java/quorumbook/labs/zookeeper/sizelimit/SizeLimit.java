@@ -38,7 +38,7 @@ public final class SizeLimit extends Exercise {
             Claim.of("old-chunks-are-deleted", "old documents do not pile up").after(LOADED);
 
     public SizeLimit() {
-        super(named("zookeeper/size-limit")
+        super(withHeadlines(named("zookeeper/size-limit"))
                 .revision(2)
                 // A server keeps its last 500 writes in memory, which needs the larger heap.
                 .on(Ensemble.standalone().with(ServerSettings.DEFAULT.atFullSpeed()))
@@ -66,6 +66,20 @@ public final class SizeLimit extends Exercise {
                                 .holdsWhen("the document is replaced again and again", DocumentScenarios::replacedOften)
                                 .budget(3),
                         CLEANS_UP.holdsWhen("five documents were stored", DocumentScenarios::manyStores)));
+    }
+
+    private static Builder withHeadlines(Builder exercise) {
+        return exercise.onFailure("at most {1} bytes are left in the tree", "Your code left too much data in the tree.")
+                .onFailure("load returns the last one: {0}", "load did not return the document that was stored last.")
+                .onFailure(
+                        "load returns the old document ({0}) or a new one, whole",
+                        "load returned something other than the old document or a new one.")
+                .onFailure(
+                        "{1}(…) finishes without waiting for the other client",
+                        "Your code did not finish while another client was paused.")
+                .onFailure(
+                        "no request or reply has more than {0} bytes",
+                        "A request or reply of your code exceeded the size limit.");
     }
 
     /**

@@ -151,12 +151,16 @@ public final class SplitBrain extends Exercise {
 
     @Override
     public List<Check> checks() {
-        Check grown =
-                check("five-servers-vote", "all five servers serve, and each lists all five", GrowthChecks::hasGrown);
+        Check grown = check(
+                        "five-servers-vote", "all five servers serve, and each lists all five", GrowthChecks::hasGrown)
+                .onFailure("Not all five servers are in service.")
+                .onFailure("{0} runs with a list of all five servers", "A server runs with the wrong list of servers.");
         Check kept = check("no-write-was-lost", "no acknowledged write was lost", GrowthChecks::nothingWasLost)
+                .onFailure("Acknowledged writes were lost.")
                 .after(grown);
         return List.of(
-                safety("never-two-quorums", "two separate quorums were never possible", GrowthChecks::neverSplit),
+                safety("never-two-quorums", "two separate quorums were never possible", GrowthChecks::neverSplit)
+                        .onFailure("At one point, two separate quorums were possible."),
                 grown,
                 kept,
                 check(
@@ -164,6 +168,7 @@ public final class SplitBrain extends Exercise {
                                 "at most one of zk1, zk2 and zk3 was down at a time",
                                 e -> GrowthChecks.firstOutage(e)
                                         .orElseGet(() -> pass("two of them ran after each step")))
+                        .onFailure("More than one of zk1, zk2 and zk3 was out of service at the same time.")
                         .after(kept));
     }
 }

@@ -20,11 +20,14 @@ public final class Sync extends Exercise {
 
     private static final Claim WORKS = Claim.of(
                     "read-works", "readLatest returns the data, or null for a missing znode")
+            .onFailure("readLatest did not return what the znode currently holds.")
             .calling("String readLatest(String path)");
     private static final Claim NEVER_STALE = Claim.of("read-is-never-stale", "readLatest sees every acknowledged write")
+            .onFailure("readLatest did not return what the znode currently holds.")
             .after(WORKS);
-    static final Claim NO_WRITE =
-            Claim.of("nothing-is-written", "readLatest writes no znode").after(WORKS);
+    static final Claim NO_WRITE = Claim.of("nothing-is-written", "readLatest writes no znode")
+            .onFailure("readLatest sent a write.")
+            .after(WORKS);
 
     public Sync() {
         super(named("zookeeper/sync")

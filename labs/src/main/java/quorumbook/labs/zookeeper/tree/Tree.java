@@ -43,31 +43,37 @@ public final class Tree extends Exercise {
         String shape = "tree-has-its-znodes";
         return List.of(
                 safety(
-                        kept,
-                        "the lab's znode is still the one that the lab created",
-                        TreeChecks.kept("$root", ROOT_CZXID)),
+                                kept,
+                                "the lab's znode is still the one that the lab created",
+                                TreeChecks.kept("$root", ROOT_CZXID))
+                        .onFailure("The znode that the lab created was deleted."),
                 check("old-branch-is-gone", "the old branch is gone, with all below it", TreeChecks.absent(OLD))
+                        .onFailure("The old branch is still there.")
                         .after(kept),
                 check(
                                 shape,
                                 "the tree has the znodes of the table and no others",
                                 TreeChecks.exactly(List.of("$root", STOCK, APPLES, PEARS), OLD))
+                        .onFailure("The znodes in the tree differ from the table.")
                         .after(kept),
                 check(
                                 "values-are-exact",
                                 "every znode holds its value, byte for byte",
                                 TreeChecks.values(
                                         "$root", "open", STOCK, "$crates", APPLES, "$applecount", PEARS, "$pearcount"))
+                        .onFailure("A znode does not hold the value from the table.")
                         .after(shape),
                 check(
                                 "stock-was-set-later",
                                 "the value of the stock was set after it was created",
                                 TreeChecks.updated(STOCK))
+                        .onFailure("The value of the stock has not been set since it was created.")
                         .after(shape),
                 check(
                                 "znodes-are-persistent",
                                 "every znode of the tree stays when its session ends",
                                 TreeChecks.allPersistent())
+                        .onFailure("A znode of the tree is ephemeral.")
                         .after(shape));
     }
 }

@@ -41,15 +41,19 @@ public final class Zab extends Exercise {
             "alone-with-zk3", "Only zk2 and zk3 come back. Does the znode alone exist?", AnswerType.yesOrNo());
 
     private static final Check ON_A_MAJORITY = check(
-            "majority-logged-one-write",
-            "only zk1 and zk3 have logged the znode majority",
-            e -> isLoggedBy(e, Recovery.MAJORITY, List.of("zk1", "zk3")));
+                    "majority-logged-one-write",
+                    "only zk1 and zk3 have logged the znode majority",
+                    e -> isLoggedBy(e, Recovery.MAJORITY, List.of("zk1", "zk3")))
+            .onFailure("The znode majority is not in the logs of exactly zk1 and zk3.");
     private static final Check ON_THE_LEADER = check(
-            "only-the-leader-logged-one-write",
-            "only zk3 has logged the znode alone",
-            e -> isLoggedBy(e, Recovery.ALONE, List.of("zk3")));
+                    "only-the-leader-logged-one-write",
+                    "only zk3 has logged the znode alone",
+                    e -> isLoggedBy(e, Recovery.ALONE, List.of("zk3")))
+            .onFailure("The znode alone is missing from the log of zk3, or is in another log too.");
     private static final Check DOWN = check(
                     "servers-are-down", "all servers are down, with their files as they wrote them", Zab::areDown)
+            .onFailure("Some servers are still running or paused.")
+            .onFailure("each log has all that its server has logged", "The files of a server were changed.")
             .after(ON_THE_LEADER);
 
     public Zab() {

@@ -193,7 +193,7 @@ class InstallTest {
     @Test
     void saysThatNobodyReplacesNames() {
         edit(ZK1, plan.folder() + "/zk1/data", "$folder/zk1/data");
-        assertThat(failure("files-name-their-places")).contains("does not replace $");
+        assertThat(failure("files-name-their-places")).contains("does not expand $");
         edit(ZK1, "$folder/zk1/data", "data");
         assertThat(failure("files-name-their-places")).contains("where the server is started");
     }
@@ -297,7 +297,7 @@ class InstallTest {
         for (NodeId server : Plan.SERVERS) {
             noted.put(InstallRun.role(server, 1).name(), Role.STANDALONE.name());
         }
-        assertThat(failure("one-leads-and-two-follow")).contains("three ensembles of one");
+        assertThat(failure("one-leads-and-two-follow")).contains("each server runs alone");
     }
 
     @Test

@@ -79,7 +79,7 @@ class LaterElectionTest {
         "0x100000008, 0x100000007, zk4 (1; 0x100000008; 4); zk5 (1; 0x100000007; 5) 1 behind",
         "0x100000008, 0x100000008, no server has missed anything",
         "0x100000006, 0x100000007, zk4 (1; 0x100000006; 4) 2 behind",
-        "0x100000007, 0x100000009, zk5 (1; 0x100000009; 5) not of the same history",
+        "0x100000007, 0x100000009, zk5 (1; 0x100000009; 5) differs from that of zk1",
     })
     void otherZxidsAreAnotherSituation(String fourth, String fifth, String said) {
         History history = whole().without(event ->
@@ -113,7 +113,7 @@ class LaterElectionTest {
                 .history();
 
         assertThat(fail(judged("two-missed-one-transaction", other)).actual())
-                .contains("zk5 (0, 0x100000007, 5) not of the same history");
+                .contains("zk5 (0, 0x100000007, 5) differs from that of zk1");
     }
 
     @Test

@@ -13,6 +13,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Headline;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.i18n.Translator;
@@ -95,6 +96,7 @@ public final class Verdicts {
                 FailureDetails details =
                         details(report, judged, FailureDetails.Size.SCREEN).first(detailRows);
                 claim(page, report, judged);
+                expected(page, report, judged);
                 reasons(page, seeAtPrompt(judged, details, moments.apply(judged)), details);
                 show(page, example);
                 shortened |= !example.equals(example(report, judged, ExampleText.PAGE_ROWS))
@@ -105,7 +107,7 @@ public final class Verdicts {
             } else if (judged.verdict() instanceof Verdict.Skipped) {
                 skipped++;
             } else {
-                page.indented(2, mark(report, judged), Span.plain(Message.of(" {0}", claim(report, judged))));
+                page.indented(2, mark(report, judged), Span.plain(Message.of(" {0}", heading(report, judged))));
                 shortened |= !(judged.verdict() instanceof Verdict.Pass);
             }
         }
@@ -121,8 +123,8 @@ public final class Verdicts {
                 ? Page.empty()
                 : Page.of(Span.faint(Message.of(
                         count == 1
-                                ? "– {0} more check is skipped until the earlier ones pass"
-                                : "– {0} more checks are skipped until the earlier ones pass",
+                                ? "– {0} more check is skipped until the checks above pass"
+                                : "– {0} more checks are skipped until the checks above pass",
                         count)));
     }
 
@@ -143,7 +145,11 @@ public final class Verdicts {
     /** @param advised the verdict with the advice that fits where the page is shown */
     private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> advised) {
         Page.Writing page = Page.writing();
-        List<Judged> all = report.judged();
+        // Without a failed or unknown check, only their own reasons explain the skipped ones.
+        List<Judged> all = report.judged().stream()
+                .filter(each ->
+                        !(each.verdict() instanceof Verdict.Skipped) || report.outcome() == Verdict.Outcome.SKIPPED)
+                .toList();
         Set<FailureDetails> shown = new HashSet<>();
         for (int index = 0; index < all.size(); index++) {
             Judged judged = all.get(index);
@@ -152,11 +158,14 @@ public final class Verdicts {
             if (index + 1 == all.size()
                     || !judged.verdict().equals(all.get(index + 1).verdict())) {
                 FailureDetails details = details(report, judged, FailureDetails.Size.PAGE);
+                expected(page, report, judged);
                 reasons(page, advised.apply(judged, details), shown.add(details) ? details : FailureDetails.NONE);
                 show(page, example(report, judged, ExampleText.PAGE_ROWS));
             }
         }
-        return page.page(caseCount(report)).done();
+        return page.page(skipped(report.judged().size() - all.size()))
+                .page(caseCount(report))
+                .done();
     }
 
     /** Adds the moment of the failure and the worker's log to the commands that show it. */
@@ -227,14 +236,6 @@ public final class Verdicts {
                 Span.faint(judged.check().id()));
     }
 
-    /** The claim alone would say that the program did the opposite, such as writing a duplicate. */
-    private static String heading(Report report, Judged judged) {
-        String claim = claim(report, judged);
-        return callThatThrew(report, judged)
-                .map(call -> Message.of("{0} threw an exception in the check \"{1}\"", call.method(), claim))
-                .orElse(claim);
-    }
-
     /** The call whose exception has ended the trial, if that is why the check failed. */
     public static Optional<Event.Called> callThatThrew(Report report, Judged judged) {
         return report.evidence(judged).stream()
@@ -243,9 +244,15 @@ public final class Verdicts {
                 .map(Event.Called.class::cast);
     }
 
+    private static void expected(Page.Writing page, Report report, Judged judged) {
+        if (judged.verdict() instanceof Verdict.Fail fail
+                && Headline.of(report, judged).showsExpected()) {
+            row(page, Message.of("expected"), Span.plain(fail.expected()));
+        }
+    }
+
     private static void reasons(Page.Writing page, Verdict verdict, FailureDetails details) {
         if (verdict instanceof Verdict.Fail fail) {
-            row(page, Message.of("expected"), Span.plain(fail.expected()));
             row(page, Message.of("actual"), Span.bad(fail.actual()));
             details.rows().forEach(each -> row(page, each.label(), Span.plain(each.text())));
             if (!fail.see().isEmpty()) {
@@ -268,7 +275,11 @@ public final class Verdicts {
         page.indented(INDENT, Span.faint(padded(name)), words);
     }
 
-    private static String claim(Report report, Judged judged) {
+    /** What happened if the check has failed, and otherwise its claim. */
+    public static String heading(Report report, Judged judged) {
+        if (judged.verdict() instanceof Verdict.Fail) {
+            return Headline.of(report, judged).text();
+        }
         return report.passesLate(judged)
                 ? Message.of(
                         "right, but answered after the experiment: {0}",

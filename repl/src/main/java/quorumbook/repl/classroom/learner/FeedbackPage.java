@@ -46,13 +46,16 @@ final class FeedbackPage {
         }
         for (Feedback.FailedCheck check : exercise.failed()) {
             page.indented(
-                            6,
-                            Span.bad("    ✗ "),
-                            Span.plain(safe(check.claim())),
-                            Span.plain("  "),
-                            Span.faint(safe(check.id())))
-                    .indented(16, Span.plain("      "), Span.plain(Message.of("expected  {0}", safe(check.expected()))))
-                    .indented(16, Span.plain("      "), Span.plain(Message.of("actual    {0}", safe(check.actual()))));
+                    6,
+                    Span.bad("    ✗ "),
+                    Span.plain(safe(check.claim())),
+                    Span.plain("  "),
+                    Span.faint(safe(check.id())));
+            if (!check.expected().template().isEmpty()) {
+                page.indented(
+                        16, Span.plain("      "), Span.plain(Message.of("expected  {0}", safe(check.expected()))));
+            }
+            page.indented(16, Span.plain("      "), Span.plain(Message.of("actual    {0}", safe(check.actual()))));
             exercise.failingCase()
                     .filter(failing -> failing.check().equals(check.id()))
                     .flatMap(failing -> folder.flatMap(each -> write(exercise.id(), check, failing, each)))

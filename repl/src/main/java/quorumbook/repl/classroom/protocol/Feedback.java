@@ -10,13 +10,21 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
     public static final Sentence NOTHING_HANDED_IN = Sentence.of("Nothing was handed in.");
 
     public record GradedAssignment(String name, Instant due, Grade grade, List<GradedExercise> exercises) {
-        public GradedAssignment withoutCases() {
+        /** Leaves out what needs the receipts: the failing cases, and the texts of the failed checks. */
+        public GradedAssignment withoutDetails() {
             return new GradedAssignment(
                     name,
                     due,
                     grade,
                     exercises.stream()
-                            .map(each -> new GradedExercise(each.id, each.grade, each.notes, each.comment, each.failed))
+                            .map(each -> new GradedExercise(
+                                    each.id,
+                                    each.grade,
+                                    each.notes,
+                                    each.comment,
+                                    each.failed.stream()
+                                            .map(FailedCheck::withoutTexts)
+                                            .toList()))
                             .toList());
         }
     }
@@ -37,5 +45,14 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
     /** @param earned empty while the points are open */
     public record Grade(Optional<String> earned, String max) {}
 
-    public record FailedCheck(String id, Sentence claim, Sentence expected, Sentence actual) {}
+    /**
+     * @param claim what happened; earlier releases sent the check's claim
+     * @param expected empty for a wrong prediction
+     */
+    public record FailedCheck(String id, Sentence claim, Sentence expected, Sentence actual) {
+        private FailedCheck withoutTexts() {
+            Sentence none = Sentence.of("");
+            return new FailedCheck(id, none, none, none);
+        }
+    }
 }

@@ -26,18 +26,22 @@ public record FeedbackFiles(Path root) {
         Json.writeFile(file(assignment), new Content(learners));
     }
 
-    /** Whether something else than this was released, apart from the failing cases. */
+    /** Whether something else than this was released, apart from the details of the failures. */
     public boolean isOutdated(String assignment, List<Addressed> learners) {
         try {
             return Files.exists(file(assignment))
-                    && !Json.readFile(file(assignment), Content.class).learners().stream()
-                            .map(each -> new Addressed(
-                                    each.workbooks(), each.grades().withoutCases()))
-                            .toList()
-                            .equals(learners);
+                    && !withoutDetails(Json.readFile(file(assignment), Content.class)
+                                    .learners())
+                            .equals(withoutDetails(learners));
         } catch (IOException unreadable) {
             return true;
         }
+    }
+
+    private static List<Addressed> withoutDetails(List<Addressed> learners) {
+        return learners.stream()
+                .map(each -> new Addressed(each.workbooks(), each.grades().withoutDetails()))
+                .toList();
     }
 
     private Path file(String assignment) {

@@ -9,6 +9,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.file.SavedText;
+import quorumbook.repl.grading.report.MistakeDigest;
 
 /**
  * The text that a learner sees for a wrong answer, as its author has read and approved it. For the answer that runs the
@@ -29,7 +30,17 @@ final class ApprovedPage {
 
     /** The first line that differs from the approved page. Empty if none does, or no page is approved. */
     static Optional<String> difference(Answer answer, AnswerRun run) {
-        return approved(answer).flatMap(approved -> difference(answer, approved, lines(answer, run)));
+        return approved(answer).flatMap(approved -> {
+            List<String> seen = lines(answer, run);
+            return lacksHeadlines(approved) && MistakeDigest.ofPage(approved).equals(MistakeDigest.ofPage(seen))
+                    ? differenceInLessonErrors(answer, run)
+                    : difference(answer, approved, seen);
+        });
+    }
+
+    /** Earlier releases showed a failed check's claim, which has no full stop. Such a page stays valid for the same failures. */
+    private static boolean lacksHeadlines(List<String> page) {
+        return page.stream().anyMatch(line -> line.matches("✗ .*[^.。] {2}\\S+"));
     }
 
     /** The same for the lesson's failing lines alone. Unlike the wording of a verdict, they do not depend on timing. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Headline;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -54,8 +55,12 @@ public final class ExercisePart {
 
     public List<CheckResult> checks() {
         return result.checks().stream()
-                .map(check -> stored.translatable().getOrDefault(check, check))
+                .map(check -> Stored.withTemplates(check, stored.translatable()))
                 .toList();
+    }
+
+    public Headline headline(CheckResult failed) {
+        return stored.headline(failed);
     }
 
     public List<String> limits() {

@@ -30,6 +30,11 @@ record Fingerprint(List<Failed> failed) {
     /** Whose value it is. Earlier releases did not say that, and their failures are the same mistakes. */
     private static final Pattern OWNER = Pattern.compile(" \\((?:partition|member) \\d+\\)");
 
+    /** Earlier releases wrote "get(…) in copy 2 is" for "get(…) on copy 2 returns". */
+    private static final Pattern RETURNS = Pattern.compile("\\(…\\) (?:in [\\w -]+? is|on [\\w -]+? returns) ");
+
+    private static final Pattern WRONG_ANSWER =
+            Pattern.compile("✗ Your answer to (\\S+) is wrong: you answered \"(.*)\"\\. .*");
     private static final Pattern BROKER = Pattern.compile("\\bkafka\\d+");
     private static final Pattern NUMBER = Pattern.compile("(?<![A-Za-z0-9])[0-9…]+(?:\\.[0-9]+)?");
 
@@ -51,7 +56,7 @@ record Fingerprint(List<Failed> failed) {
                 .toList());
     }
 
-    /** Of the page that a learner sees, as text: {@code ✗ claim  check}, and below it what was expected and found. */
+    /** Of the page that a learner sees, as text: {@code ✗ headline  check}, and below it what was expected and found. */
     static Fingerprint ofPage(String page) {
         List<Failed> failed = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
@@ -59,6 +64,8 @@ record Fingerprint(List<Failed> failed) {
         for (String line : page.lines().toList()) {
             if (line.startsWith("✗ ")) {
                 waiting.add(line.substring(line.lastIndexOf(' ') + 1));
+                // A wrong prediction has no row for what its result stores as expected.
+                expected = WRONG_ANSWER.matcher(line).replaceFirst("the result matches your prediction for $1: $2");
             } else if (line.startsWith("  expected ")) {
                 expected = line.substring("  expected ".length());
             } else if (line.startsWith("  actual ")) {
@@ -75,6 +82,7 @@ record Fingerprint(List<Failed> failed) {
     private static String steady(String text) {
         String one = BLANKS.matcher(text.strip()).replaceAll(" ");
         one = OWNER.matcher(one).replaceAll("");
+        one = RETURNS.matcher(one).replaceAll("(…) returns ");
         one = GIVEN_WORDS.matcher(one).replaceAll("•");
         one = GIVEN.matcher(one).replaceAll("-•");
         one = HEXADECIMAL.matcher(one).replaceAll("0x•");

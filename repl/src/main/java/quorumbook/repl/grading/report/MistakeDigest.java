@@ -22,6 +22,11 @@ public final class MistakeDigest {
         return of(new Fingerprint(failed));
     }
 
+    /** Of an approved page. */
+    public static String ofPage(List<String> lines) {
+        return of(Fingerprint.ofPage(String.join("\n", lines)));
+    }
+
     static String of(Fingerprint fingerprint) {
         StringBuilder text = new StringBuilder();
         // A fingerprint's texts have no line breaks, so the separator is unambiguous.

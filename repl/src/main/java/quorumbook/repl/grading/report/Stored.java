@@ -1,9 +1,13 @@
 package quorumbook.repl.grading.report;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Headline;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.page.failure.FailedCheck;
@@ -15,21 +19,49 @@ import quorumbook.repl.page.failure.SourceFile;
  *
  * @param translatable for a stored check, the same one with texts that have their templates
  * @param translatableLimit does the same for the note of a limit
+ * @param today the history as this version judges it, if a check has failed
  */
 public record Stored(
         Optional<History> history,
         Optional<String> submission,
         Map<CheckResult, CheckResult> translatable,
-        UnaryOperator<String> translatableLimit) {
+        UnaryOperator<String> translatableLimit,
+        Optional<Report> today) {
     public static final Stored NOTHING = new Stored(Optional.empty(), Optional.empty());
 
     public Stored(Optional<History> history, Optional<String> submission) {
-        this(history, submission, Map.of(), UnaryOperator.identity());
+        this(history, submission, Map.of(), UnaryOperator.identity(), Optional.empty());
+    }
+
+    /** The check with its templates, even if this version has reworded one of its texts; otherwise as it was stored. */
+    public static CheckResult withTemplates(CheckResult check, Map<CheckResult, CheckResult> translatable) {
+        return translatable.values().stream()
+                .filter(now -> now.id().equals(check.id()) && now.verdict() == check.verdict())
+                .filter(now -> check.verdict() == Outcome.FAIL
+                        ? isSameFailure(check, now.expected(), now.actual(), now.events())
+                        : check.verdict() == Outcome.SKIPPED || now.why().equals(check.why()))
+                .findFirst()
+                .orElse(check);
+    }
+
+    /** Of a failed check. It is neutral unless the history still shows that failure. */
+    public Headline headline(CheckResult check) {
+        return today.flatMap(report -> report.judged().stream()
+                        .filter(each -> each.check().id().equals(check.id())
+                                && each.verdict() instanceof Verdict.Fail now
+                                && isSameFailure(check, now.expected(), now.actual(), now.events()))
+                        .findFirst()
+                        .map(each -> Headline.of(report, each)))
+                .orElseGet(() -> Headline.neutral(check.claim()));
+    }
+
+    private static boolean isSameFailure(CheckResult check, String expected, String actual, List<Integer> events) {
+        return events.equals(check.events()) && (expected.equals(check.expected()) || actual.equals(check.actual()));
     }
 
     /** Empty unless the check has failed at steps of a program. */
     public Optional<FailurePage> failurePage(String exercise, CheckResult check) {
-        FailedCheck failed = new FailedCheck(check.claim(), check.expected(), check.actual(), check.events());
+        FailedCheck failed = new FailedCheck(headline(check).text(), check.expected(), check.actual(), check.events());
         return history.filter(any -> check.verdict() == Outcome.FAIL)
                 .flatMap(each -> FailurePage.of(exercise, each, failed, SourceFile.of("", submission.orElse(""))));
     }

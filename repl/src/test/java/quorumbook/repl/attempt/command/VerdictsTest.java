@@ -28,6 +28,25 @@ class VerdictsTest {
     }
 
     @Test
+    void aFailWithoutAHeadlineDoesNotReadAsIfItsClaimHeld() {
+        assertThat(Verdicts.page(REPORT).plainText()).startsWith("✗ The check \"nothing is lost\" failed.");
+    }
+
+    @Test
+    void aSkippedCheckGivesItsReasonOnlyIfNoOtherCheckExplainsIt() {
+        Report.Judged failed = REPORT.judged().get(0);
+        Report.Judged skipped = new Report.Judged(failed.check(), new Verdict.Skipped("start zk1 first"));
+
+        assertThat(text(failed, skipped, skipped)).contains("– 2 more checks").doesNotContain("start zk1 first");
+        assertThat(text(skipped)).contains("start zk1 first");
+    }
+
+    private static String text(Report.Judged... judged) {
+        return Verdicts.claims(new Report(REPORT.lab(), 1, List.of(judged), REPORT.history()))
+                .plainText();
+    }
+
+    @Test
     void aFailWithoutMomentsPointsNowhere() {
         assertThat(Verdicts.page(REPORT).plainText()).doesNotContain("/timeline");
     }

@@ -193,7 +193,7 @@ class KnownMistakesTest {
                         .fail(
                                 "moves-were-foretold",
                                 "the result matches your prediction for moving-keys: [ana-99fe, ben-0112, cleo-abcd]",
-                                "choosing another partition: ana-99fe, ben-0112")
+                                "these keys moved to another partition: ana-99fe, ben-0112")
                         .done()))
                 .extracting(Mistake::name)
                 .containsExactly("expects-all-keys-to-move");
@@ -207,5 +207,14 @@ class KnownMistakesTest {
                 .hasMessageContaining("zookeeper/tree/wrong");
         assertThatThrownBy(() -> KnownMistakes.in(folder.resolve("nowhere")))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aWrongPredictionIsTheSameMistakeOnAPageAsInAResult() {
+        String page = "✗ Your answer to leader is wrong: you answered \"zk1\".  leads\n  actual    zk2 leads\n";
+
+        assertThat(Fingerprint.ofPage(page).failed())
+                .containsExactly(Fingerprint.Failed.of(
+                        "leads", "the result matches your prediction for leader: zk1", "zk2 leads"));
     }
 }

@@ -1,0 +1,103 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.Check;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.text.Texts;
+
+/**
+ * The sentence that a learner reads first about a failed check. It says what happened, whereas the claim says the opposite. Results
+ * do not store it.
+ *
+ * @param showsExpected false for a wrong prediction, whose verdict has the learner's own answer as what was expected
+ */
+public record Headline(String text, boolean showsExpected) {
+    private static final Pattern STARTER = Pattern.compile("UnsupportedOperationException: (\\w+) is not written yet");
+
+    /** For the expectations of the kit's own helpers, which can fail in any check that uses them. */
+    private static final Map<String, String> SHARED = Map.ofEntries(
+            Map.entry("the lab can call {0}", "The check could not call your code."),
+            Map.entry("{0}(…) works", "Your code threw an exception."),
+            Map.entry("the JVM keeps running", "The JVM ended while your code was running."),
+            Map.entry("your program sends no requests", "Your code kept sending requests while nothing changed."),
+            Map.entry("your program learns of changes from a watch", "Your code did not set a watch."),
+            Map.entry(
+                    "an older report cannot come after a newer one",
+                    "Two threads of your code reported at the same time."),
+            Map.entry("the calls are linearizable", "Your code returned results that are not linearizable."),
+            Map.entry("the list of processed values", "Your code did not process exactly the expected records."),
+            Map.entry("the committed offset of each partition", "Your code did not commit the expected offsets."),
+            Map.entry("all brokers run", "Not all brokers are running."),
+            Map.entry("the application runs", "The application is not running."));
+
+    /** @throws IllegalArgumentException unless the check has failed */
+    public static Headline of(Report report, Report.Judged judged) {
+        if (!(judged.verdict() instanceof Verdict.Fail fail)) {
+            throw new IllegalArgumentException(
+                    "%s has not failed.".formatted(judged.check().id()));
+        }
+        Texts.Source expected =
+                Texts.sourceOf(fail.expected()).orElseGet(() -> new Texts.Source(fail.expected(), List.of(), false));
+        Optional<Event> last = report.evidence(judged).stream().reduce((earlier, later) -> later);
+        return aboutAnAnswer(expected, last.isPresent())
+                .or(() -> last.flatMap(Headline::aboutACall))
+                .or(() -> declared(judged.check(), expected.template(), last))
+                .map(text -> new Headline(text, !expected.template().equals(Prediction.MATCHES)))
+                .orElseGet(() -> neutral(judged.check().claim()));
+    }
+
+    /** For a failure about which nothing more is known. */
+    public static Headline neutral(String claim) {
+        return new Headline(Message.of("The check \"{0}\" failed.", Message.of(claim)), true);
+    }
+
+    private static Optional<String> aboutAnAnswer(Texts.Source expected, boolean isAnswered) {
+        String missing = "You have not answered the question {0} yet.";
+        Optional<String> template = switch (expected.template()) {
+            case Prediction.MATCHES -> Optional.of("Your answer to {0} is wrong: you answered \"{1}\".");
+            case Question.READABLE ->
+                Optional.of(isAnswered ? "Your answer to {0} does not have the required form." : missing);
+            case Deadline.IN_TIME -> Optional.of(isAnswered ? "You answered the question {0} too late." : missing);
+            default -> Optional.empty();
+        };
+        return template.map(text -> Message.of(text, expected.arguments().toArray()));
+    }
+
+    private static Optional<String> aboutACall(Event event) {
+        if (!(event instanceof Event.Called call)) {
+            return Optional.empty();
+        }
+        Matcher starter = STARTER.matcher(call.value());
+        return switch (call.end()) {
+            case THREW ->
+                Optional.of(
+                        starter.find()
+                                ? Message.of("Your method {0} still throws the starter's exception.", starter.group(1))
+                                : Message.of("Your method {0} threw an exception.", call.method()));
+            case TIMED_OUT -> Optional.of(Message.of("Your method {0} did not return in time.", call.method()));
+            case EXITED -> Optional.of(Message.of("The JVM ended while your method {0} was running.", call.method()));
+            case RETURNED -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> declared(Check check, String template, Optional<Event> last) {
+        return Stream.concat(last.stream().flatMap(Headline::expectation), Stream.of(template, Check.ANY_EXPECTATION))
+                .flatMap(key -> Stream.of(check.headlines(), SHARED).flatMap(each -> Stream.ofNullable(each.get(key))))
+                .findFirst()
+                .map(Message::of);
+    }
+
+    private static Stream<String> expectation(Event event) {
+        if (event instanceof Event.Violated violation) {
+            return Stream.of(violation.expected().template());
+        }
+        return event instanceof Event.Awaited wait ? Stream.of(wait.subject()) : Stream.empty();
+    }
+}

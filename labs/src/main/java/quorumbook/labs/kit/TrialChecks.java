@@ -1,0 +1,37 @@
+package quorumbook.labs.kit;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import quorumbook.labs.Check;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.History;
+
+/** Fits an exercise's checks to the trial that they judge: its revision, an error of the lab, and a charged failure. */
+final class TrialChecks {
+    private TrialChecks() {}
+
+    static Function<History, Verdict> judge(String id, Judge judge) {
+        return history -> {
+            Evidence evidence = Evidence.of(history);
+            return evidence.lastTrial()
+                    .find(Trial.ERROR)
+                    .map(why -> Verdict.unknown(why, "see /cluster, then /check again"))
+                    .orElseGet(
+                            () -> (Phases.isCharged(evidence, id) ? Phases.CHARGED_FAILURE : judge).verdict(evidence));
+        };
+    }
+
+    /** @param earlierJudges those of the trial's revision, if that is not the current one */
+    static Check fitted(Check check, Evidence evidence, Map<String, Judge> earlierJudges) {
+        Judge earlier = earlierJudges.get(check.id());
+        if (earlier != null) {
+            // It fails in other ways than those that today's headlines describe.
+            return new Check(check.id(), check.claim(), check.kind(), check.needs(), judge(check.id(), earlier));
+        }
+        // The failure has ended the trial, perhaps before the check that this one needs could pass.
+        return Phases.isCharged(evidence, check.id())
+                ? new Check(check.id(), check.claim(), check.kind(), Optional.empty(), check.judge(), check.headlines())
+                : check;
+    }
+}
