@@ -17,19 +17,22 @@ public final class Acks extends Exercise {
     static final List<String> SETTINGS = List.of("0", "1", "all");
 
     static final Claim TOPIC = Claim.of(
-            "topic-keeps-three-copies",
-            "the topic has three replicas, and two must have a record",
-            e -> AcksChecks.topic(e.lastTrial()));
+                    "topic-keeps-three-copies",
+                    "the topic has three replicas, and two must have a record",
+                    e -> AcksChecks.topic(e.lastTrial()))
+            .onFailure("The topic is missing, or is not set up as the task requires.");
     private static final Claim ACKNOWLEDGED = Claim.of(
                     "records-are-acknowledged",
                     Message.of("send reports each of {0} records as acknowledged", AcksScript.MANY),
                     e -> AcksChecks.allAreAcknowledged(e.lastTrial()))
+            .onFailure("send did not report all 1000 records as acknowledged.")
             .calling("send(String topic, String stem, int count)")
             .after(TOPIC);
     private static final Claim NONE_LOST = Claim.of(
                     "no-acknowledged-record-is-lost",
                     "send reports each acknowledged record, and none of them is lost when the leader dies",
                     e -> AcksChecks.noneIsLost(e.lastTrial()))
+            .onFailure("What send reported as acknowledged does not match what the topic has.")
             .after(ACKNOWLEDGED);
     private static final Claim PREDICTED = Claim.of(
                     "you-foretold-the-losses",
@@ -43,6 +46,12 @@ public final class Acks extends Exercise {
                 .given(draw -> draw.word("topic", "payments-").put("many", Integer.toString(AcksScript.MANY)))
                 .asks(SETTINGS.stream().map(Acks::question).toArray(Question<?>[]::new))
                 .program(3, TOPIC, ACKNOWLEDGED, NONE_LOST, PREDICTED)
+                .onFailure(
+                        "send sends every record, and returns when the outcome of each is known",
+                        "send ended before the outcome of every record was known.")
+                .onFailure(
+                        "send reports every record that was acknowledged, also when the leader dies",
+                        "send did not report some records that were acknowledged.")
                 .script(trial -> new AcksScript(trial).run()));
     }
 

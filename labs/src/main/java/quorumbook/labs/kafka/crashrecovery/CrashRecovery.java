@@ -58,12 +58,14 @@ public final class CrashRecovery extends Exercise {
     /** @param loses what the explanation says; another outcome means that the staging did not work */
     private record Case(Question<Boolean> question, Outage outage, Topic topic, boolean loses, String explanation) {}
 
-    private static final Check ALL_RUN =
-            safety("every-broker-runs", "every broker runs when the check begins", CrashRecovery::allRun);
+    private static final Check ALL_RUN = safety(
+                    "every-broker-runs", "every broker runs when the check begins", CrashRecovery::allRun)
+            .onFailure("Not all brokers are running.");
     private static final Check SHAPE = check(
                     "topic-has-three-replicas",
                     "your topic has one partition with three replicas",
                     Replication.hasOnePartition(3))
+            .onFailure("The topic is missing, or does not have one partition with three replicas.")
             .after(ALL_RUN);
     private static final Check ANSWERED =
             check("questions-are-answered", "you answered the four questions", CrashRecovery::areAnswered);
@@ -108,9 +110,10 @@ public final class CrashRecovery extends Exercise {
                 ANSWERED,
                 check("losses-were-predicted", "you predicted what each outage loses", CrashRecovery::predictions),
                 check(
-                        "topic-survives",
-                        "your topic loses nothing, even when all three lose power",
-                        CrashRecovery::survives));
+                                "topic-survives",
+                                "your topic loses nothing, even when all three lose power",
+                                CrashRecovery::survives)
+                        .onFailure("Your topic lost acknowledged records."));
     }
 
     private static Verdict allRun(Evidence evidence) {

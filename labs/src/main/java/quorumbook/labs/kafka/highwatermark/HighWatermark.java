@@ -58,7 +58,9 @@ public final class HighWatermark extends Exercise {
     public List<Check> checks() {
         String failover = "kafka2-took-over";
         return List.of(
-                check(failover, "kafka2 took over from kafka1, and all brokers run again", HighWatermark::failover),
+                check(failover, "kafka2 took over from kafka1, and all brokers run again", HighWatermark::failover)
+                        .onFailure("The failover from kafka1 to kafka2 has not happened as the task describes.")
+                        .onFailure("all brokers run again after the failover", "Not all brokers are running."),
                 check("reading-was-predicted", "you predicted what a consumer can read", HighWatermark::reading)
                         .after(failover),
                 check("truncation-was-predicted", "you predicted where kafka1 truncates", HighWatermark::truncation)

@@ -47,8 +47,9 @@ public final class KRaftQuorum extends Exercise {
             "new-leader",
             "With only one of the three controllers running, a partition's leader is killed. Does its follower take over?");
 
-    private static final Check VOTERS_WERE_FOUND =
-            check("voters-were-found", "you found the voters", KRaftQuorum::voters);
+    private static final Check VOTERS_WERE_FOUND = check(
+                    "voters-were-found", "you found the voters", KRaftQuorum::voters)
+            .onFailure("Your answer does not list exactly the voters.");
 
     public KRaftQuorum() {
         super(named("kafka/kraft-quorum")

@@ -91,12 +91,14 @@ public final class NMinusOne extends Exercise {
         }
     }
 
-    private static final Check ALL_RUN =
-            safety("every-broker-runs", "every broker runs when the check begins", SetUpChecks::everyBrokerRuns);
+    private static final Check ALL_RUN = safety(
+                    "every-broker-runs", "every broker runs when the check begins", SetUpChecks::everyBrokerRuns)
+            .onFailure("Not all brokers are running.");
     private static final Check REPLICAS = check(
                     "a-replica-on-each-broker",
                     "both topics have one partition, with a replica on each broker",
                     SetUpChecks::aReplicaOnEachBroker)
+            .onFailure("A topic is missing, or does not have one partition with a replica on each broker.")
             .after(ALL_RUN);
 
     /** The experiment takes half a minute, so it runs only when there is something to compare it with. */
@@ -107,9 +109,11 @@ public final class NMinusOne extends Exercise {
                             "minimum-is-as-asked",
                             "one topic asks for 1 in-sync replica, the other one for 2",
                             SetUpChecks::minimums)
+                    .onFailure("A topic has the wrong min.insync.replicas.")
                     .after(REPLICAS),
             check("table-is-filled-in", "your table has its five rows", SetUpChecks::tableIsFilledIn),
             check("two-died-by-your-hand", "you killed two brokers, one by one", SetUpChecks::twoWereKilled)
+                    .onFailure("Your kills and answers did not follow the steps of the task.")
                     .after(REPLICAS));
 
     public NMinusOne() {

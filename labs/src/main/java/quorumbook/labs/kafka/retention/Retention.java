@@ -67,19 +67,32 @@ public final class Retention extends Exercise {
         String expire = "old-clicks-expire";
         String compacted = "outdated-addresses-disappear";
         return List.of(
-                check(expire, "the broker deletes clicks after three days", Retention::clicksExpire),
+                check(expire, "the broker deletes clicks after three days", Retention::clicksExpire)
+                        .onFailure("The clicks topic does not have a retention of three days.")
+                        .onFailure(
+                                "{0} still has the records that this retention keeps",
+                                "Clicks that the retention would have kept were deleted."),
                 check("first-offset-was-predicted", "you predicted the first offset", Retention::predicted)
                         .after(expire),
-                check(compacted, "the broker removes outdated addresses, and only those", Retention::compacted),
+                check(compacted, "the broker removes outdated addresses, and only those", Retention::compacted)
+                        .onFailure("The broker does not remove outdated addresses soon enough.")
+                        .onFailure(
+                                "{0} keeps a current address for ever",
+                                "The topic's settings let the broker delete current addresses."),
                 check(
                                 "customer-is-deleted",
                                 "the customer's addresses are gone, and consumers learn of it",
                                 Retention::deleted)
+                        .onFailure("The customer's addresses have not been replaced by a tombstone.")
+                        .onFailure(
+                                "a consumer that is an hour behind learns of the deletion",
+                                "The topic does not keep tombstones long enough.")
                         .after(compacted),
                 safety(
-                        "current-addresses-survive",
-                        "the other customers keep their current addresses",
-                        Retention::survive));
+                                "current-addresses-survive",
+                                "the other customers keep their current addresses",
+                                Retention::survive)
+                        .onFailure("Other customers have lost their current addresses."));
     }
 
     private static Verdict clicksExpire(Evidence evidence) {

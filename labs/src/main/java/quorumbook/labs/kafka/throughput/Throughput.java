@@ -46,16 +46,19 @@ public final class Throughput extends Exercise {
 
     private static final Claim ALLOWED = Claim.of(
                     "settings-are-allowed", "both methods return settings that keep acks=all", Throughput::allowed)
+            .onFailure("Your code returned settings that this exercise does not allow.")
             .calling("forThroughput() and forLatency()");
     private static final Claim THROUGHPUT = Claim.of(
                     "throughput-is-high",
                     "your throughput is closer to a tuned producer's than to the defaults",
                     Throughput::throughput)
+            .onFailure("The throughput with your settings is too low.")
             .after(ALLOWED);
     private static final Claim LATENCY = Claim.of(
                     "latency-is-low",
                     "your latency is closer to a tuned producer's than to the defaults",
                     Throughput::latency)
+            .onFailure("The latency with your settings is too high.")
             .after(ALLOWED);
 
     public Throughput() {

@@ -65,14 +65,18 @@ public final class UncleanElection extends Exercise {
         String done = "recovery-is-complete";
         String clicks = "clicks-did-not-wait";
         return List.of(
-                check(done, "you finished the steps, and all brokers run", UncleanElection::complete),
+                check(done, "you finished the steps, and all brokers run", UncleanElection::complete)
+                        .onFailure("The steps of the task are not finished, or were done in another order."),
                 check(clicks, "the clicks topic got a leader without kafka1", UncleanElection::clicks)
+                        .onFailure("The clicks topic got no leader while kafka1 was down.")
                         .after(done),
                 check("payments-lost-nothing", "the payments topic has all its records", UncleanElection::payments)
+                        .onFailure("The payments topic has lost records.")
                         .after(done),
                 check("loss-was-predicted", "you predicted what the election loses", UncleanElection::predictions)
                         .after(clicks),
-                safety("unclean-election-is-off", "automatic unclean election is off", UncleanElection::off));
+                safety("unclean-election-is-off", "automatic unclean election is off", UncleanElection::off)
+                        .onFailure("Automatic unclean election is still on."));
     }
 
     private static Verdict complete(Evidence evidence) {
