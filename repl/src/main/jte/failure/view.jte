@@ -4,7 +4,7 @@
 !{int steps = page.diagram().rows().size();}
 <section class="failure" aria-label="${Texts.of("The failing case")}" data-first="${page.firstShown()}" data-text-step="${Texts.of("Step {0} of {1}")}">
     <div class="verdict">
-        <h2><b role="img" aria-label="${Texts.of("This does not hold:")}">✗</b> <span>${Texts.of(page.check().claim())}</span></h2>
+        <h2><b role="img" aria-label="${Texts.of("fail:")}">✗</b> <span>${Texts.of(page.check().headline())}</span></h2>
         <dl>
             <dt>${Texts.of("expected")}</dt><dd>${page.check().expected()}</dd>
             <dt>${Texts.of("actual")}</dt><dd>${page.check().actual()}</dd>

@@ -69,7 +69,8 @@ public final class CleanUp implements AutoCloseable {
         } catch (ExecutionException e) {
             Throwable cause = Cause.of(e);
             Unexpected.log("The clean-up after a check failed.", cause);
-            return Optional.of(cause instanceof ClusterException ? String.valueOf(cause.getMessage()) : cause.toString());
+            return Optional.of(
+                    cause instanceof ClusterException ? String.valueOf(cause.getMessage()) : cause.toString());
         }
     }
 

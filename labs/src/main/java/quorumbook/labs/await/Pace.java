@@ -1,10 +1,10 @@
 package quorumbook.labs.await;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Optional;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * How fast a program gets on here while somebody waits for it: what this machine spares for one more thread that wants to

@@ -1,10 +1,10 @@
 package quorumbook.labs.kit;
 
-import java.util.function.Function;
-import java.util.ArrayList;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import quorumbook.labs.history.Event;
 
 /** Keeps the first reason for which a case ends. Its disturbances run on the proxy's threads, and can end it from there. */
@@ -57,6 +57,15 @@ final class CaseEnd {
     synchronized CaseResult finish(Instant began, Injector injector, TrialOutput output, CaseData data, int requests) {
         over = true;
         return new CaseResult(
-                began, injector.trace(), injector.reachedAll(), requests, failure, check, error, List.copyOf(notes), output, data::writesUntil);
+                began,
+                injector.trace(),
+                injector.reachedAll(),
+                requests,
+                failure,
+                check,
+                error,
+                List.copyOf(notes),
+                output,
+                data::writesUntil);
     }
 }

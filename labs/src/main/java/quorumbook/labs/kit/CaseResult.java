@@ -40,8 +40,9 @@ record CaseResult(
 
     /** What failed, and after how many of the lab's actions. It has no paths or values, which differ between runs. */
     Optional<String> symptom() {
-        return lastEvent().map(last -> List.of(check.orElse(""), reached, kindOf(last), scenarioSteps())
-                .toString());
+        return lastEvent()
+                .map(last -> List.of(check.orElse(""), reached, kindOf(last), scenarioSteps())
+                        .toString());
     }
 
     private long scenarioSteps() {

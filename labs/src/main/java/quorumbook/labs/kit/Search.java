@@ -1,9 +1,9 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.search.FailedCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.labs.search.FailedCase;
 
 /** A phase of a trial that runs its scenarios undisturbed, and then with each disturbance at each request that the program sent. */
 public final class Search {

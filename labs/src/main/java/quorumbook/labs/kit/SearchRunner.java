@@ -95,9 +95,7 @@ final class SearchRunner implements AutoCloseable {
             return false;
         }
         trial.output().replaceCase(result.output().events());
-        if (result.reached()) {
-            listener.lastFailurePasses();
-        }
+        listener.lastFailurePasses();
         return true;
     }
 

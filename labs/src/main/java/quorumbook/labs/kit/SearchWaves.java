@@ -53,6 +53,7 @@ final class SearchWaves {
 
     private static CompletableFuture<List<Trace>> traces(List<CaseTask> tasks) {
         return CompletableFuture.allOf(tasks.stream().map(CaseTask::trace).toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> tasks.stream().map(task -> task.trace().join()).toList());
+                .thenApply(
+                        all -> tasks.stream().map(task -> task.trace().join()).toList());
     }
 }

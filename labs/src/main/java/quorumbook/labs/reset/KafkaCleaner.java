@@ -125,11 +125,11 @@ final class KafkaCleaner {
         Eventually.Sight<Collection<TransactionListing>> listed = Eventually.look(
                 PATIENCE, () -> admin.listTransactions(ongoing).all().get(), any -> true);
         if (!listed.satisfied()) {
-            throw new NotEmptyException("the transactions could not be listed: " + listed.failure().orElseThrow());
+            throw new NotEmptyException(
+                    "the transactions could not be listed: " + listed.failure().orElseThrow());
         }
-        List<String> ids = listed.value().stream()
-                .map(TransactionListing::transactionalId)
-                .toList();
+        List<String> ids =
+                listed.value().stream().map(TransactionListing::transactionalId).toList();
         if (!ids.isEmpty()) {
             // The coordinator grants the new epoch only after it has written the abort markers.
             admin.fenceProducers(ids).all().get();

@@ -91,7 +91,9 @@ final class CallSteps {
     private static String text(ClientCall call, Set<ClientCall.Item> sent) {
         if (call.is("poll") && !call.records().isEmpty()) {
             return call.records().size() == 1 && sent.containsAll(call.records())
-                    ? Texts.of("poll returned {0}: {1}", offsets(call), call.records().get(0).value())
+                    ? Texts.of(
+                            "poll returned {0}: {1}",
+                            offsets(call), call.records().get(0).value())
                     : Texts.of("poll returned {0}", offsets(call));
         }
         String text = switch (call.operation()) {

@@ -111,7 +111,9 @@ final class Dependencies {
                             ? !isOwn && isWrite(other) && shares(step, other, name)
                             : isOwn
                                     && isRead(other)
-                                    && (shares(step, other, name) || FailureValues.names(other.reply()).contains(name));
+                                    && (shares(step, other, name)
+                                            || FailureValues.names(other.reply())
+                                                    .contains(name));
                 }));
     }
 
@@ -122,7 +124,8 @@ final class Dependencies {
     }
 
     private static boolean isMulti(Step step) {
-        return step.event() instanceof Event.Requested request && request.operation().equals("multi");
+        return step.event() instanceof Event.Requested request
+                && request.operation().equals("multi");
     }
 
     private static String path(Step step) {
@@ -151,9 +154,7 @@ final class Dependencies {
                     Stream.of(before(index, other -> !Collections.disjoint(records(other, "send"), polled))),
                     workers.stream()
                             .map(worker -> before(
-                                    index,
-                                    other -> other.worker().equals(worker)
-                                            && movesStartOf(step, other))));
+                                    index, other -> other.worker().equals(worker) && movesStartOf(step, other))));
         }
         return topics.stream()
                 .map(topic -> before(
@@ -166,7 +167,8 @@ final class Dependencies {
     private static boolean movesStartOf(Step poll, Step other) {
         String operation = other.event() instanceof Event.Requested request && request.ok() ? request.operation() : "";
         boolean handsOver = operation.equals("commit") || other.isCallOf("onPartitionsRevoked");
-        return operation.equals("deleteRecords") || (handsOver && !other.worker().equals(poll.worker()));
+        return operation.equals("deleteRecords")
+                || (handsOver && !other.worker().equals(poll.worker()));
     }
 
     private int before(int index, Predicate<Step> test) {

@@ -44,7 +44,8 @@ final class Findings {
 
     /** A failure that has found only numbers, the first of which is the value of a setting that it names, is about that setting. */
     private Optional<Step> refusedSetting(Event failure) {
-        if (!(failure instanceof Event.Violated violation) || violation.timeout().isPresent()
+        if (!(failure instanceof Event.Violated violation)
+                || violation.timeout().isPresent()
                 || !FailureValues.names(values.actual()).isEmpty()) {
             return Optional.empty();
         }
@@ -73,7 +74,8 @@ final class Findings {
 
     private List<Step> marked(Optional<Cause> cause) {
         List<Step> marked = new ArrayList<>(steps);
-        Optional<Integer> read = cause.map(found -> lastRead(steps.get(found.index()))).filter(index -> index >= 0);
+        Optional<Integer> read =
+                cause.map(found -> lastRead(steps.get(found.index()))).filter(index -> index >= 0);
         Stream.concat(Suspects.among(steps, values).stream(), read.stream())
                 .forEach(index -> marked.set(index, steps.get(index).as(Role.RELATED, "")));
         cause.ifPresent(

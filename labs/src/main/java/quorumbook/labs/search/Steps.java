@@ -82,7 +82,13 @@ public final class Steps {
 
     private static Optional<Step> ofProgram(Event event) {
         if (event instanceof Event.Notified watch) {
-            return step(event, watch.worker(), Sentence.of(watch.path().isEmpty() ? "watch event {0}" : "watch event {0} {1}", watch.type(), watch.path()));
+            return step(
+                    event,
+                    watch.worker(),
+                    Sentence.of(
+                            watch.path().isEmpty() ? "watch event {0}" : "watch event {0} {1}",
+                            watch.type(),
+                            watch.path()));
         }
         if (event instanceof Event.Reported report) {
             return step(

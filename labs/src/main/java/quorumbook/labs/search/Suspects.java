@@ -76,7 +76,8 @@ final class Suspects {
     }
 
     private List<Integer> last(int count, IntPredicate test) {
-        List<Integer> all = IntStream.range(0, steps.size()).filter(test).boxed().toList();
+        List<Integer> all =
+                IntStream.range(0, steps.size()).filter(test).boxed().toList();
         return all.subList(Math.max(0, all.size() - count), all.size());
     }
 }

@@ -1,17 +1,14 @@
 package quorumbook.labs.real;
 
-import quorumbook.labs.kit.Claim;
-import quorumbook.labs.search.FailedCase;
-import quorumbook.labs.SearchListener;
-import java.util.function.Supplier;
-import java.util.Optional;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -24,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Check;
 import quorumbook.labs.Report;
+import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.history.Event;
@@ -33,10 +31,12 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Checks;
+import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.search.FailedCase;
 
 /** The fault search itself, on a real server. Each scripted program increments a counter, and has a bug at a known place. */
 @Tag("ci")
@@ -258,14 +258,16 @@ class SearchIT {
 
     private static final class TwoClaims extends Exercise {
         private static final Claim COUNTS = Claim.of("counts", "it counts").calling("increment(String path)");
-        private static final Claim SHARES = Claim.of("shares", "no increment is lost").after(COUNTS);
+        private static final Claim SHARES =
+                Claim.of("shares", "no increment is lost").after(COUNTS);
 
         TwoClaims() {
             super(named("zookeeper/counter")
                     .given(draw -> draw.word("root", "/counter-"))
                     .program(1, COUNTS, SHARES)
                     .independentSearches(
-                            COUNTS.holdsWhen("it is alone", run -> run.worker("a").call(Call.of("increment", counter(run)))),
+                            COUNTS.holdsWhen(
+                                    "it is alone", run -> run.worker("a").call(Call.of("increment", counter(run)))),
                             SHARES.holdsWhen(PHASE, SearchIT::rivalWrites)));
         }
     }

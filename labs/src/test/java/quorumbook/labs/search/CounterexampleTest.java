@@ -102,7 +102,8 @@ class CounterexampleTest {
 
         assertThat(failWith("x", "y").steps())
                 .extracting(Step::text)
-                .containsExactly("endOffsets returned p0=2", "poll returned p0@0", "poll returned nothing", "consumer.close");
+                .containsExactly(
+                        "endOffsets returned p0=2", "poll returned p0@0", "poll returned nothing", "consumer.close");
     }
 
     @Test
@@ -113,7 +114,8 @@ class CounterexampleTest {
         commit("a", "p0=1");
         Sentence actual = Sentence.of("with retries={0}, {1} was lost", 3, "r0");
 
-        assertThat(failAt(new Event.Violated(next(), Sentence.of("no loss"), actual, Optional.empty())).steps())
+        assertThat(failAt(new Event.Violated(next(), Sentence.of("no loss"), actual, Optional.empty()))
+                        .steps())
                 .extracting(Step::text)
                 .containsExactly("commit p0=1");
     }

@@ -1,11 +1,10 @@
 package quorumbook.repl.attempt;
 
-import quorumbook.labs.search.FailedCase;
-import java.util.concurrent.atomic.AtomicReference;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
@@ -20,6 +19,7 @@ import quorumbook.labs.observe.Members;
 import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.Settling;
 import quorumbook.labs.sandbox.ResourceLimit;
+import quorumbook.labs.search.FailedCase;
 import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.page.Screen;

@@ -1,7 +1,5 @@
 package quorumbook.repl.cli;
 
-import quorumbook.repl.attempt.command.SearchFeedback;
-import quorumbook.repl.ide.FailedCaseCache;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,6 +20,7 @@ import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.Measurements;
+import quorumbook.repl.attempt.command.SearchFeedback;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
@@ -31,6 +30,7 @@ import quorumbook.repl.grading.run.Examined;
 import quorumbook.repl.grading.run.SubmissionRunner;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.ide.CheckResults;
+import quorumbook.repl.ide.FailedCaseCache;
 import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.SubmissionText;

@@ -35,6 +35,7 @@ public final class CheckResults {
             values.put(
                     id + ".claim",
                     Translator.current().text(Message.of(each.check().claim())));
+            values.put(id + ".headline", Translator.current().text(Message.of(Verdicts.heading(report, each))));
             values.put(id + ".message", Verdicts.claims(alone).translatedText());
             Optional<FailurePage> failure = FailurePage.of(alone, List.of());
             if (failure.isPresent()) {

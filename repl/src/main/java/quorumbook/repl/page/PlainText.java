@@ -22,7 +22,8 @@ record PlainText(Translator translator) {
         }
         if (part instanceof Part.Options options) {
             return IntStream.range(0, options.texts().size())
-                    .mapToObj(index -> Part.Options.label(index) + ". " + options.texts().get(index))
+                    .mapToObj(index ->
+                            Part.Options.label(index) + ". " + options.texts().get(index))
                     .collect(Collectors.joining("\n"));
         }
         if (part instanceof Part.Verbatim verbatim) {

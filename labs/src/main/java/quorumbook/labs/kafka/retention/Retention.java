@@ -134,13 +134,17 @@ public final class Retention extends Exercise {
             return evidence.expected("an outdated value disappears from {0} within seconds", topic)
                     .see(SETTINGS, topic)
                     .at(Addresses.OUTDATED)
-                    .actual("{0}", withSettings(evidence, Message.of("these keys still have outdated values: {0}", outdated)));
+                    .actual(
+                            "{0}",
+                            withSettings(evidence, Message.of("these keys still have outdated values: {0}", outdated)));
         }
         long dirty = evidence.get(Addresses.DIRTY_PERCENT);
         if (dirty > 10) {
             return evidence.expected("{0} is cleaned even if only a tenth of it is new", topic)
                     .see(SETTINGS, topic)
-                    .actual("{0}", withSettings(evidence, Message.of("the cleaner waits until {0}% of it is new", dirty)));
+                    .actual(
+                            "{0}",
+                            withSettings(evidence, Message.of("the cleaner waits until {0}% of it is new", dirty)));
         }
         // Earlier releases did not record it.
         long delay = evidence.find(Addresses.DELAY).orElse(0L);
@@ -148,7 +152,9 @@ public final class Retention extends Exercise {
                 ? pass("the cleaner has removed the outdated values")
                 : evidence.expected("an outdated value disappears from {0} within about five seconds", topic)
                         .see(SETTINGS, topic)
-                        .actual("{0}", withSettings(evidence, Message.of("its settings let the cleaner wait {0} ms", delay)));
+                        .actual(
+                                "{0}",
+                                withSettings(evidence, Message.of("its settings let the cleaner wait {0} ms", delay)));
     }
 
     /** Earlier releases did not record the settings. */

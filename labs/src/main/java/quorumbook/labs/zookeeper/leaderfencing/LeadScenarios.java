@@ -38,14 +38,18 @@ final class LeadScenarios {
 
     static void search(Trial trial) throws Exception {
         trial.search(
-                LeaderFencing.LEADS.holdsWhen("a leader keeps writing", run -> new LeadScenarios(run).writeRate()).independent(),
+                LeaderFencing.LEADS
+                        .holdsWhen("a leader keeps writing", run -> new LeadScenarios(run).writeRate())
+                        .independent(),
                 LeaderFencing.TAKES_OVER
                         .holdsWhen("candidates crash", run -> new LeadScenarios(run).crashes())
-                        .budget(12).independent(),
+                        .budget(12)
+                        .independent(),
                 LeaderFencing.TAKES_OVER
                         .holdsWhen(
                                 "a deposed leader outlives its successor", run -> new LeadScenarios(run).secondTerm())
-                        .startedEarly().independent());
+                        .startedEarly()
+                        .independent());
     }
 
     private void writeRate() throws Exception {

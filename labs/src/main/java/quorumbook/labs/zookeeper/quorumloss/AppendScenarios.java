@@ -44,7 +44,9 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
     }
 
     Search search() {
-        return QuorumLoss.WAITS.holdsWhen("append is tried with lost connections", this::emptyLog, this::busyLog).independent();
+        return QuorumLoss.WAITS
+                .holdsWhen("append is tried with lost connections", this::emptyLog, this::busyLog)
+                .independent();
     }
 
     private void emptyLog(Case run) throws Exception {

@@ -65,7 +65,9 @@ public final class SizeLimit extends Exercise {
                         WHOLE_IF_REPLACED
                                 .holdsWhen("the document is replaced again and again", DocumentScenarios::replacedOften)
                                 .budget(3),
-                        CLEANS_UP.holdsWhen("five documents were stored", DocumentScenarios::manyStores).parallelism(1)));
+                        CLEANS_UP
+                                .holdsWhen("five documents were stored", DocumentScenarios::manyStores)
+                                .parallelism(1)));
     }
 
     private static Builder withHeadlines(Builder exercise) {

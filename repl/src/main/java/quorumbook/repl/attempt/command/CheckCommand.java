@@ -1,13 +1,14 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.search.FailedCase;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import quorumbook.labs.Report;
+import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Drill;
+import quorumbook.labs.search.FailedCase;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
@@ -25,14 +26,15 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
             Report latest = session.latestReport().orElseThrow();
             return Reply.done(Verdicts.page(latest, moments(session, latest)));
         }
-        if (session.screen().isAttended()) {
-            AtomicReference<Optional<FailedCase>> last = session.lastFailedCase();
-            session.attempt().bench().followSearches(new SearchFeedback(session.screen()::show, last.get(), last::set));
-        }
+        AtomicReference<Optional<FailedCase>> last = session.lastFailedCase();
+        SearchFeedback feedback = new SearchFeedback(session.screen()::show, last.get(), last::set);
+        session.attempt().bench().followSearches(session.screen().isAttended() ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page page = details || !session.screen().isAttended()
                 ? Verdicts.page(report, moments(session, report))
-                : Verdicts.brief(report, moments(session, report));
+                : Verdicts.brief(
+                        report.outcome() == Verdict.Outcome.PASS ? feedback.rest(report) : report,
+                        moments(session, report));
         page = Measurements.of(session.lab(), report).then(page);
         return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }

@@ -1,13 +1,17 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.search.Counterexample;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import quorumbook.labs.Report;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.FailedCase;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -17,6 +21,7 @@ public final class SearchFeedback implements SearchListener {
     private final Consumer<Page> output;
     private final Optional<FailedCase> lastFailure;
     private final Consumer<Optional<FailedCase>> memory;
+    private final Set<String> shownClaims = new HashSet<>();
     private boolean hasShownAFailure;
 
     /** @param memory keeps the case that the next check of this exercise tries first */
@@ -44,9 +49,20 @@ public final class SearchFeedback implements SearchListener {
 
     @Override
     public void claimPassed(String claim) {
+        shownClaims.add(claim);
         output.accept(Page.writing()
-                .indented(2, Span.faint(Message.of("passed: {0}", claim)))
+                .indented(2, Span.good("✓"), Span.plain(Message.of(" {0}", claim)))
                 .done());
+    }
+
+    /** The report without the passed checks that are on the screen already. Its last check stays, so that it has an outcome. */
+    Report rest(Report report) {
+        List<Report.Judged> rest = new ArrayList<>(report.judged());
+        rest.subList(0, rest.size() - 1)
+                .removeIf(each -> each.verdict() instanceof Verdict.Pass
+                        && shownClaims.contains(each.check().claim())
+                        && !report.passesLate(each));
+        return new Report(report.lab(), report.seed(), rest, report.history());
     }
 
     @Override
@@ -60,7 +76,7 @@ public final class SearchFeedback implements SearchListener {
                 .ifPresent(failed -> {
                     hasShownAFailure = true;
                     output.accept(Page.of(Span.warning("A case has failed. Repeating it to make sure."))
-                            .then(Verdicts.expectedAndActual((Verdict.Fail) failed.verdict())));
+                            .then(Verdicts.provisional(report, failed)));
                 });
     }
 

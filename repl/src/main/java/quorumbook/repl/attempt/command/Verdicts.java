@@ -323,8 +323,11 @@ public final class Verdicts {
         }
     }
 
-    static Page expectedAndActual(Verdict.Fail fail) {
-        Page.Writing page = Page.writing();
+    /** A failure that is not confirmed yet. */
+    static Page provisional(Report report, Judged judged) {
+        Verdict.Fail fail = (Verdict.Fail) judged.verdict();
+        Page.Writing page =
+                Page.writing().indented(2, Span.warning("?"), Span.plain(Message.of(" {0}", heading(report, judged))));
         row(page, Message.of("expected"), Span.plain(fail.expected()));
         row(page, Message.of("actual"), Span.warning(fail.actual()));
         return page.done();

@@ -1,9 +1,6 @@
 package quorumbook.repl.cli.bench;
 
-import quorumbook.repl.grading.prove.AnswerFolder;
-import quorumbook.repl.grading.prove.Answer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,18 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
+import quorumbook.repl.grading.prove.Answer;
+import quorumbook.repl.grading.prove.AnswerFolder;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Step;
 
 /** A learner solves an exercise on one broker, reads for ten seconds, and moves on to a lesson that needs three new brokers. */
 final class NextLesson implements Contest {
-    private static final Figure NEXT = new Figure(
-            "next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
+    private static final Figure NEXT =
+            new Figure("next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
     private static final LessonId SOLVED = LessonId.parse("kafka/first-client").orElseThrow();
     private static final Duration READING = Duration.ofSeconds(10);
 

@@ -1,7 +1,5 @@
 package quorumbook.repl.cli.bench;
 
-import quorumbook.repl.course.Book;
-import quorumbook.lessons.LessonId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.runtime.Program;
 import quorumbook.repl.workbook.Journal;

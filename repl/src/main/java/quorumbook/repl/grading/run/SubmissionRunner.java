@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.run;
 
-import quorumbook.labs.SearchListener;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +18,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Report;
+import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.Cluster;

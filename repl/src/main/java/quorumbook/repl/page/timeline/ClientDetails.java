@@ -74,7 +74,8 @@ final class ClientDetails {
         return all(Event.ClientCalled.class).stream()
                 .filter(each -> each.worker().equals(worker) && each.call().is("send"))
                 .filter(each -> each.call().details().equals(value)
-                        || each.call().records().stream().anyMatch(item -> item.value().equals(value)))
+                        || each.call().records().stream()
+                                .anyMatch(item -> item.value().equals(value)))
                 .reduce((earlier, later) -> later)
                 .map(send -> ClientText.reportedSend(send, value));
     }

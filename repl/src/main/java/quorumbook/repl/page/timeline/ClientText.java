@@ -64,13 +64,17 @@ final class ClientText {
             return setting;
         }
         List<Integer> lines = owners.stream().map(ClientText::line).distinct().toList();
-        if (!lines.contains(0) && all.stream().filter(each -> lines.contains(line(each))).allMatch(owners::contains)) {
+        if (!lines.contains(0)
+                && all.stream().filter(each -> lines.contains(line(each))).allMatch(owners::contains)) {
             return Message.of("{0} (line {1})", setting, lines);
         }
         return Message.of(
                 "{0} (in a client of {1})",
                 setting,
-                owners.stream().map(each -> OutputText.worker(each.worker())).distinct().toList());
+                owners.stream()
+                        .map(each -> OutputText.worker(each.worker()))
+                        .distinct()
+                        .toList());
     }
 
     private static int line(Event.ClientCreated created) {
@@ -121,7 +125,11 @@ final class ClientText {
                 .map(call -> Message.of(
                         isPartial && call.times() > 1 ? "at least {0} × {1}" : "{0} × {1}",
                         call.times(),
-                        outcome(call, located(call, call.is(ClientCall.EMPTY_POLL) ? Message.of("empty poll") : call.operation()))))
+                        outcome(
+                                call,
+                                located(
+                                        call,
+                                        call.is(ClientCall.EMPTY_POLL) ? Message.of("empty poll") : call.operation()))))
                 .toList();
     }
 

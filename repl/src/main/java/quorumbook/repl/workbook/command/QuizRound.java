@@ -115,8 +115,9 @@ final class QuizRound {
                 .markdown(chosen.explanation());
         IntStream.range(0, shown.size())
                 .filter(index -> shown.get(index).isRight() && !chosen.isRight())
-                .forEach(index -> page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(index))))
-                        .markdown(shown.get(index).explanation()));
+                .forEach(
+                        index -> page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(index))))
+                                .markdown(shown.get(index).explanation()));
         return page.done();
     }
 

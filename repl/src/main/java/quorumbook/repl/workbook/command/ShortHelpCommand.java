@@ -17,8 +17,27 @@ import quorumbook.repl.workbook.Workbook;
 /** {@code /help} at the prompt. Without an argument, it lists only the commands that the learner needs most here. */
 final class ShortHelpCommand implements CommandHandler<Workbook> {
     private static final int SHOWN = 10;
-    private static final List<Command> PLAYGROUND = List.of(Command.CLUSTER, Command.WEB, Command.START, Command.STOP, Command.KILL, Command.LOGS, Command.EDIT, Command.OPEN, Command.RESET, Command.BACK);
-    private static final List<Command> READING = List.of(Command.BACK, Command.LESSONS, Command.GOTO, Command.SEARCH, Command.CORE, Command.PLAY, Command.EDIT, Command.PROGRESS, Command.LANGUAGE);
+    private static final List<Command> PLAYGROUND = List.of(
+            Command.CLUSTER,
+            Command.WEB,
+            Command.START,
+            Command.STOP,
+            Command.KILL,
+            Command.LOGS,
+            Command.EDIT,
+            Command.OPEN,
+            Command.RESET,
+            Command.BACK);
+    private static final List<Command> READING = List.of(
+            Command.BACK,
+            Command.LESSONS,
+            Command.GOTO,
+            Command.SEARCH,
+            Command.CORE,
+            Command.PLAY,
+            Command.EDIT,
+            Command.PROGRESS,
+            Command.LANGUAGE);
 
     private final HelpCommand help = new HelpCommand();
 

@@ -44,7 +44,8 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
         if (!words.isEmpty() && !words.text().equals(NO_OPEN)) {
             return Reply.refused("Type /web, /web --no-open or /web stop.");
         }
-        boolean showsFailure = workbook.playground().isEmpty() && workbook.lesson().takeOffer(FailureOffer.COMMAND);
+        boolean showsFailure =
+                workbook.playground().isEmpty() && workbook.lesson().takeOffer(FailureOffer.COMMAND);
         if (page.isEmpty()) {
             workbook.screen().busy("starting the page");
             page = Optional.of(LivePage.start(workbook, clicks));
@@ -52,9 +53,10 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
         boolean opening = words.isEmpty()
                 && workbook.screen().isAttended()
                 && BrowserLauncher.open(page.get().singleUseAddress());
-        Span ofCluster = Span.plain(opening ? "Opening your cluster in the browser:" : "Open your cluster in a browser:");
-        Span ofFailure =
-                Span.plain(opening ? "Opening the failing case in the browser:" : "Open the failing case in a browser:");
+        Span ofCluster =
+                Span.plain(opening ? "Opening your cluster in the browser:" : "Open your cluster in a browser:");
+        Span ofFailure = Span.plain(
+                opening ? "Opening the failing case in the browser:" : "Open the failing case in a browser:");
         return Reply.done(Page.writing()
                 .line(showsFailure ? ofFailure : ofCluster)
                 .verbatim(Tone.CODE, page.get().address().toString())

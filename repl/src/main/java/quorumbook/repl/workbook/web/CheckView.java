@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.kit.Headline;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.timeline.FailureDetails;
 
@@ -31,7 +32,7 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
 
     /**
      * @param ended when the check ended, for a failure that names no event
-     * @param withCase the claim whose failing case the page has
+     * @param withCase the headline of the check whose failing case the page has
      */
     static CheckView of(Report report, List<Frame> frames, Optional<Instant> ended, Optional<String> withCase) {
         String summary = switch (report.outcome()) {
@@ -51,7 +52,14 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
         String text = judged.check().claim();
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
-            return new Claim("fail", "✗", text, details(report, fail), frame, withCase.equals(Optional.of(text)));
+            Headline headline = Headline.of(report, judged);
+            return new Claim(
+                    "fail",
+                    "✗",
+                    headline.text(),
+                    details(report, fail, headline),
+                    frame,
+                    withCase.equals(Optional.of(headline.text())));
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             return new Claim(
@@ -71,9 +79,12 @@ public record CheckView(String outcome, String summary, List<Claim> claims) {
                 : new Claim("skipped", "–", text, List.of(), OptionalLong.empty(), false);
     }
 
-    private static List<Map.Entry<String, String>> details(Report report, Verdict.Fail fail) {
-        List<Map.Entry<String, String>> rows =
-                new ArrayList<>(List.of(Map.entry("expected", fail.expected()), Map.entry("actual", fail.actual())));
+    private static List<Map.Entry<String, String>> details(Report report, Verdict.Fail fail, Headline headline) {
+        List<Map.Entry<String, String>> rows = new ArrayList<>();
+        if (headline.showsExpected()) {
+            rows.add(Map.entry("expected", fail.expected()));
+        }
+        rows.add(Map.entry("actual", fail.actual()));
         FailureDetails.of(report.history(), fail.events(), FailureDetails.Size.SCREEN)
                 .rows()
                 .forEach(row -> rows.add(Map.entry(row.label(), row.text())));

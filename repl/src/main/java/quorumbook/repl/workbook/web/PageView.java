@@ -53,7 +53,7 @@ public record PageView(
                                 report,
                                 frames,
                                 monitor.lastCheckEnd(),
-                                failure.map(shown -> shown.page().check().claim()))),
+                                failure.map(shown -> shown.page().check().headline()))),
                 failure.map(shown -> Long.toString(shown.id())).orElse(""),
                 obstacle.orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),

@@ -237,8 +237,10 @@ class InteractivePromptIT {
             tmux.seeRows("tree>");
             tmux.enter("/happen notified").enter("/long").seeRows("-- 99 more: Space, Enter, q --");
             tmux.see("the status that follows the notice", has("zk1 notified"));
-            tmux.press("q").see("the notice below the page", screen -> String.join("\n", screen)
-                    .contains("…\n! a watch fired"));
+            tmux.press("q")
+                    .see(
+                            "the notice below the page",
+                            screen -> String.join("\n", screen).contains("…\n! a watch fired"));
         }
     }
 
