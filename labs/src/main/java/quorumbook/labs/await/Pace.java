@@ -5,6 +5,7 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How fast a program gets on here while somebody waits for it: what this machine spares for one more thread that wants to
@@ -21,17 +22,17 @@ public final class Pace {
     private static final long VALID = Duration.ofSeconds(2).toNanos();
 
     /** The waits of a search's cases share their samples, which would otherwise take the processor from the program. */
-    private static final AtomicReference<Optional<Sample>> OF_THIS_MACHINE = new AtomicReference<>(Optional.empty());
+    private static final AtomicReference<@Nullable Sample> OF_THIS_MACHINE = new AtomicReference<>();
 
     private record Sample(long ended, double share) {}
 
-    private final AtomicReference<Optional<Sample>> latest;
+    private final AtomicReference<@Nullable Sample> latest;
     private final Clocks clocks;
     private final long begun;
     private long last;
     private double spared;
 
-    private Pace(Clocks clocks, AtomicReference<Optional<Sample>> latest) {
+    private Pace(Clocks clocks, AtomicReference<@Nullable Sample> latest) {
         this.latest = latest;
         this.clocks = clocks;
         this.begun = clocks.nanos();
@@ -45,7 +46,7 @@ public final class Pace {
 
     /** The same by other clocks. */
     public static Pace by(Clocks clocks) {
-        return new Pace(clocks, new AtomicReference<>(Optional.empty()));
+        return new Pace(clocks, new AtomicReference<>());
     }
 
     /** Time, and what the calling thread has used of a processor, both in ns; where that is not measured, it never waits. */
@@ -79,7 +80,7 @@ public final class Pace {
     /** Threads that measured at the same time would mostly measure each other. */
     private Sample sharedOrNew() {
         synchronized (latest) {
-            return latest.get()
+            return Optional.ofNullable(latest.get())
                     .filter(other -> other.ended() - last > 0 && clocks.nanos() - other.ended() < BETWEEN_SAMPLES / 2)
                     .map(other -> new Sample(clocks.nanos(), other.share()))
                     .orElseGet(this::measure);
@@ -97,7 +98,7 @@ public final class Pace {
             now = clocks.nanos();
         }
         Sample sample = new Sample(now, Math.min(1, (double) got / Math.max(1, now - from)));
-        latest.set(Optional.of(sample));
+        latest.set(sample);
         return sample;
     }
 

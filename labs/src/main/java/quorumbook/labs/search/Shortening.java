@@ -2,8 +2,8 @@ package quorumbook.labs.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
@@ -86,7 +86,7 @@ final class Shortening {
     }
 
     private List<Step> choose(int rows) {
-        SortedSet<Integer> kept = new TreeSet<>();
+        NavigableSet<Integer> kept = new TreeSet<>();
         IntStream.range(0, steps.size())
                 .filter(index -> steps.get(index).role() == Role.CAUSE)
                 .forEach(kept::add);
@@ -98,7 +98,7 @@ final class Shortening {
         return withGaps(kept);
     }
 
-    private List<Step> withGaps(SortedSet<Integer> kept) {
+    private List<Step> withGaps(NavigableSet<Integer> kept) {
         List<Step> shown = new ArrayList<>();
         int next = kept.first();
         for (int index : kept) {

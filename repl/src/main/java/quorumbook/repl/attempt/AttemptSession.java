@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
@@ -226,8 +225,12 @@ public final class AttemptSession {
     }
 
     /** The case that the next check tries first. It outlives the session, because {@code /watch} starts one for each save. */
-    public AtomicReference<Optional<FailedCase>> lastFailedCase() {
+    public Optional<FailedCase> lastFailedCase() {
         return host.lastFailedCase(exercise().id());
+    }
+
+    public void setLastFailedCase(Optional<FailedCase> failure) {
+        host.setLastFailedCase(exercise().id(), failure);
     }
 
     public Optional<Report> latestReport() {

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
@@ -34,7 +33,7 @@ public final class SessionHost implements AutoCloseable {
     private final Interpreters interpreters;
     private final Screen screen;
     private final AnswerWords answerWords;
-    private final Map<LabId, AtomicReference<Optional<FailedCase>>> failedCases = new ConcurrentHashMap<>();
+    private final Map<LabId, Optional<FailedCase>> failedCases = new ConcurrentHashMap<>();
     private final ExecutorService preparing =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile Optional<Active> active = Optional.empty();
@@ -71,8 +70,12 @@ public final class SessionHost implements AutoCloseable {
         return interpreters;
     }
 
-    AtomicReference<Optional<FailedCase>> lastFailedCase(LabId exercise) {
-        return failedCases.computeIfAbsent(exercise, any -> new AtomicReference<>(Optional.empty()));
+    Optional<FailedCase> lastFailedCase(LabId exercise) {
+        return failedCases.getOrDefault(exercise, Optional.empty());
+    }
+
+    void setLastFailedCase(LabId exercise, Optional<FailedCase> failure) {
+        failedCases.put(exercise, failure);
     }
 
     AnswerWords answerWords() {

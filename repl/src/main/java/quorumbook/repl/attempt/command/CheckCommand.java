@@ -1,14 +1,11 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import quorumbook.labs.Report;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Drill;
-import quorumbook.labs.search.FailedCase;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
@@ -26,8 +23,8 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
             Report latest = session.latestReport().orElseThrow();
             return Reply.done(Verdicts.page(latest, moments(session, latest)));
         }
-        AtomicReference<Optional<FailedCase>> last = session.lastFailedCase();
-        SearchFeedback feedback = new SearchFeedback(session.screen()::show, last.get(), last::set);
+        SearchFeedback feedback =
+                new SearchFeedback(session.screen()::show, session.lastFailedCase(), session::setLastFailedCase);
         session.attempt().bench().followSearches(session.screen().isAttended() ? feedback : SearchListener.NONE);
         Report report = session.check();
         Page page = details || !session.screen().isAttended()
