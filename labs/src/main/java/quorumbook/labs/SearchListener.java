@@ -16,8 +16,8 @@ public interface SearchListener {
     /** Replaces {@link #lastFailure}. */
     default void remember(Optional<FailedCase> failure) {}
 
-    /** The whole search follows. */
-    default void lastFailurePasses() {}
+    /** The whole search follows. The fault did not happen if the program no longer sends that request. */
+    default void lastFailurePasses(boolean faultHappened) {}
 
     default void claimPassed(String claim) {}
 

@@ -66,9 +66,12 @@ final class CaseData {
 
     /** The znodes of a failed case stay until the next search, so that the learner can look at them. */
     static void deleteZnodesOfLastFailure(Bench bench) throws InterruptedException {
-        List<String> paths = bench.history().last(Event.WritesSeen.class).stream()
-                .flatMap(seen -> seen.roots().stream())
-                .toList();
+        deleteZnodesOf(bench, bench.history().last(Event.WritesSeen.class));
+    }
+
+    static void deleteZnodesOf(Bench bench, Optional<Event.WritesSeen> failure) throws InterruptedException {
+        List<String> paths =
+                failure.stream().flatMap(seen -> seen.roots().stream()).toList();
         try {
             for (String path : paths) {
                 deleteIfPresent(bench, path);

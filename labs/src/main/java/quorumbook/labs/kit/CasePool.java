@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +37,7 @@ final class CasePool implements AutoCloseable {
             new TreeSet<>(Comparator.comparingInt(this::priority).thenComparing(JUDGING_ORDER));
     private final Map<CaseTask, AtomicBoolean> running = new HashMap<>();
     private final NavigableSet<CaseTask> failures = new TreeSet<>(JUDGING_ORDER);
+    private final Set<CaseTask> ofEarlierIncident = new HashSet<>();
     private int current = -1;
     private int finished;
     private int dismissed;
@@ -66,7 +69,11 @@ final class CasePool implements AutoCloseable {
     /** The failure did not happen again, so the later cases run after all. */
     synchronized void dismiss(CaseTask failure) {
         failures.remove(failure);
-        dismissed++;
+        // One incident, such as the end of a shared JVM, fails several cases at once.
+        if (!ofEarlierIncident.remove(failure)) {
+            dismissed++;
+            ofEarlierIncident.addAll(failures);
+        }
         dispatch();
     }
 

@@ -37,16 +37,24 @@ final class SearchRunner implements AutoCloseable {
     }
 
     static void run(Trial trial, List<Search> searches) throws Exception {
+        run(trial, searches, searches);
+    }
+
+    /** The checks do not know of a script's searches, so they would pass if a retry skipped one. */
+    static void runForScript(Trial trial, List<Search> searches) throws Exception {
+        run(trial, searches, searches.stream().limit(1).toList());
+    }
+
+    private static void run(Trial trial, List<Search> searches, List<Search> retryable) throws Exception {
         CaseData.deleteZnodesOfLastFailure(trial.bench());
         if (!searches.isEmpty()) {
             try (SearchRunner runner = new SearchRunner(trial, searches)) {
-                runner.runAll();
+                runner.runAll(runner.retryLastFailure(retryable));
             }
         }
     }
 
-    private void runAll() throws Exception {
-        boolean jvmsAreWarm = retryLastFailure();
+    private void runAll(boolean jvmsAreWarm) throws Exception {
         begin(0);
         List<CaseResult> done = jvmsAreWarm ? List.of() : List.of(runFirstCase());
         long seed = trial.bench().given().seed();
@@ -71,10 +79,10 @@ final class SearchRunner implements AutoCloseable {
     }
 
     /** Ends the trial if that case fails as it did before. Returns whether it has passed in the shared JVMs. */
-    private boolean retryLastFailure() throws Exception {
+    private boolean retryLastFailure(List<Search> retryable) throws Exception {
         Optional<FailedCase> last = listener.lastFailure();
         Optional<Search> found = last.flatMap(failure ->
-                searches.stream().filter(each -> each.canRetry(failure)).findFirst());
+                retryable.stream().filter(each -> each.canRetry(failure)).findFirst());
         if (last.isEmpty() || found.isEmpty()) {
             return false;
         }
@@ -91,11 +99,12 @@ final class SearchRunner implements AutoCloseable {
         if (!result.passed()) {
             // The edit may have broken something more basic, which the usual order shows in a simpler case.
             shared.close();
+            CaseData.deleteZnodesOf(trial.bench(), result.failure().map(result.writes()));
             shared = new CaseJvms(trial.bench().programs());
             return false;
         }
         trial.output().replaceCase(result.output().events());
-        listener.lastFailurePasses();
+        listener.lastFailurePasses(result.reached());
         return true;
     }
 

@@ -229,7 +229,8 @@ public sealed class Trial permits Case {
 
     /** Runs each search as a phase. The first case that fails ends the trial. */
     public void search(Search... searches) throws Exception {
-        SearchRunner.run(this, Stream.of(searches).map(Search::chargingItsClaim).toList());
+        SearchRunner.runForScript(
+                this, Stream.of(searches).map(Search::chargingItsClaim).toList());
     }
 
     /** The name with a suffix that no other trial or case of this attempt has. */

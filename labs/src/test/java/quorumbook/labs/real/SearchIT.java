@@ -241,8 +241,8 @@ class SearchIT {
         }
 
         @Override
-        public void lastFailurePasses() {
-            news.add("passes now");
+        public void lastFailurePasses(boolean faultHappened) {
+            news.add(faultHappened ? "passes now" : "not reached");
         }
 
         @Override

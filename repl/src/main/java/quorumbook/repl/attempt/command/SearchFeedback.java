@@ -43,12 +43,19 @@ public final class SearchFeedback implements SearchListener {
     }
 
     @Override
-    public void lastFailurePasses() {
-        output.accept(Page.of(Span.good("The case that failed last time passes now. Checking all cases.")));
+    public void lastFailurePasses(boolean faultHappened) {
+        output.accept(Page.of(
+                faultHappened
+                        ? Span.good("The case that failed last time passes now. Checking all cases.")
+                        : Span.plain("Your code no longer sends the request at which it failed. Checking all cases.")));
     }
 
     @Override
     public void claimPassed(String claim) {
+        if (shownClaims.isEmpty()) {
+            // A later search may still charge a failure to one of them.
+            output.accept(Page.of(Span.faint("These checks have passed so far:")));
+        }
         shownClaims.add(claim);
         output.accept(Page.writing()
                 .indented(2, Span.good("✓"), Span.plain(Message.of(" {0}", claim)))
