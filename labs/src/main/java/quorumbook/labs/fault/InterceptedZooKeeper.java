@@ -1,5 +1,6 @@
 package quorumbook.labs.fault;
 
+import quorumbook.labs.history.Event;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -26,6 +27,9 @@ final class InterceptedZooKeeper implements Conversation {
     @Override
     public Optional<byte[]> request(byte[] frame) throws IOException {
         Optional<ClientRequest> request = connectSent ? ZooKeeperDecoder.request(frame) : Optional.empty();
+        if (connectSent && ZooKeeperDecoder.closesSession(frame)) {
+            interceptor.notified(Event.Notified.CLOSED, "");
+        }
         connectSent = true;
         boolean passes = interception.awaitTurn()
                 && (request.isEmpty()

@@ -1,5 +1,8 @@
 package quorumbook.labs.fault;
 
+import java.util.stream.Stream;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.CreateMode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -100,11 +103,32 @@ final class ZooKeeperDecoder {
         String path = limited(String.valueOf(in.readString("path")));
         String details = switch (operation) {
             case "setData" -> data(in.readBuffer("data")) + " v" + in.readInt("version");
+            case "create" -> created(frame);
             case "delete" -> "v" + in.readInt("version");
             default -> "";
         };
         boolean watch = operation.equals("addWatch") || (kinds.contains(RequestKind.READ) && in.readBool("watch"));
         return new ClientRequest(operation, path, details, watch, kinds);
+    }
+
+    /** The reply shows whether it is sequential. */
+    private static String created(byte[] frame) throws IOException {
+        if (frame.length > BinaryInputArchive.maxBuffer) {
+            // Reading its data would throw, and the request would then be missing from the steps.
+            return Texts.of("({0} bytes)", frame.length);
+        }
+        CreateRequest request = read(new CreateRequest(), frame, REQUEST_BODY);
+        boolean hasData = request.getData() != null && request.getData().length > 0;
+        boolean ephemeral = CreateMode.fromFlag(request.getFlags(), CreateMode.PERSISTENT).isEphemeral();
+        return Texts.join(
+                " ",
+                Stream.of(hasData ? data(request.getData()) : "", ephemeral ? "ephemeral" : "")
+                        .filter(part -> !part.isEmpty())
+                        .toList());
+    }
+
+    static boolean closesSession(byte[] frame) {
+        return frame.length >= REQUEST_BODY && ByteBuffer.wrap(frame).getInt(TYPE) == OpCode.closeSession;
     }
 
     private static String describe(Op part) {

@@ -296,6 +296,9 @@ public sealed interface Event {
     record Notified(Instant at, String worker, String type, String path) implements Event {
         /** The type of the event that tells a client that its session has expired. It has no path. */
         public static final String EXPIRED = "Expired";
+
+        /** The same after the client itself has closed its session. */
+        public static final String CLOSED = "Closed";
     }
 
     /** The lab did something in a case of a search. */

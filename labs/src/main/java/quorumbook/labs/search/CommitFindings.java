@@ -1,5 +1,6 @@
 package quorumbook.labs.search;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -62,7 +63,7 @@ final class CommitFindings {
 
     private Optional<Cause> pastALostRecord() {
         return namedRecords().stream()
-                .filter(item -> reports(item) == 0 && !wasWritten(item))
+                .filter(item -> !wasFinished(item) && !wasWritten(item))
                 .flatMap(item -> commits.stream()
                         .filter(commit -> commit.partition == item.partition() && commit.offset > item.offset())
                         .map(commit -> new Cause(
@@ -112,11 +113,27 @@ final class CommitFindings {
     }
 
     private long reports(ClientCall.Item item) {
-        return steps.stream()
-                .filter(step -> step.event() instanceof Event.Reported report
-                        && report.what().equals("processed")
-                        && report.value().equals(item.value()))
-                .count();
+        return steps.stream().filter(step -> isReportOf(item, step)).count();
+    }
+
+    /** Its only report does not count if the worker was killed during it. */
+    private boolean wasFinished(ClientCall.Item item) {
+        return reports(item) > 1
+                || IntStream.range(0, steps.size())
+                        .anyMatch(index -> isReportOf(item, steps.get(index)) && !endsItsWorker(index));
+    }
+
+    private boolean endsItsWorker(int index) {
+        List<Step> later = steps.subList(index + 1, steps.size());
+        return !later.isEmpty()
+                && later.get(0).kind() == Counterexample.Kind.DISTURBANCE
+                && later.stream().noneMatch(step -> step.worker().equals(steps.get(index).worker()));
+    }
+
+    private static boolean isReportOf(ClientCall.Item item, Step step) {
+        return step.event() instanceof Event.Reported report
+                && report.what().equals("processed")
+                && report.value().equals(item.value());
     }
 
     private boolean wasWritten(ClientCall.Item item) {

@@ -1,5 +1,6 @@
 package quorumbook.labs.search;
 
+import quorumbook.labs.text.WorkerNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -110,11 +111,18 @@ final class Shortening {
         return shown;
     }
 
-    private static List<Step> folded(List<Step> skipped) {
+    private List<Step> folded(List<Step> skipped) {
         return skipped.size() < 2 ? skipped : List.of(gap(skipped));
     }
 
-    private static Step gap(List<Step> skipped) {
+    /** It names their worker if it can, which shows that the others did nothing meanwhile. */
+    private Step gap(List<Step> skipped) {
+        String worker = skipped.get(0).worker();
+        if (!worker.isEmpty()
+                && skipped.stream().allMatch(step -> step.worker().equals(worker))
+                && steps.stream().anyMatch(step -> !step.worker().isEmpty() && !step.worker().equals(worker))) {
+            return Step.of(Kind.GAP, skipped.get(0).event(), "", Texts.of("({0} more steps of {1})", skipped.size(), WorkerNames.translatable(worker)));
+        }
         long disturbances =
                 skipped.stream().filter(step -> step.kind() == Kind.DISTURBANCE).count();
         String template = disturbances == 0 ? "({0} more steps)" : "({0} more steps; disturbances among them: {1})";

@@ -55,7 +55,7 @@ public final class Membership extends Exercise {
                                 .startedEarly())
                 .onFailure(
                         "the last report(\"members\", …)",
-                        "The observer did not report the current members with their status.")
+                        "The reported members or their statuses were not the expected ones.")
                 .onFailure(
                         "it joins again with its last status, as {0}",
                         "A member joined again with an outdated status."));

@@ -103,6 +103,13 @@ final class StepColumns {
             return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(lead(step)) : width));
         }
         String reply = names.apply(step.reply());
+        int lineBreak = cut(text, width).lastIndexOf(text.startsWith("multi ") ? ", " : " \"");
+        if (Columns.of(text) > width && lineBreak > 0) {
+            // Without its middle, a multi would seem to check another version, and a write would lose its path.
+            String rest = text.substring(lineBreak + 1).strip() + "  " + reply;
+            return List.of(
+                    text.substring(0, lineBreak + 1), withoutItsMiddle(rest, WIDTH - NUMBER_WIDTH - workerWidth - 2));
+        }
         String request = fitted(text, reply);
         return Stream.of(padded(request + "  ", requestWidth), request + "  ")
                 .map(column -> (column + reply).stripTrailing())
