@@ -6,9 +6,7 @@ import org.apache.curator.framework.*;
 import org.apache.curator.framework.recipes.cache.*;
 import org.apache.curator.retry.RetryForever;
 
-void mirror(String path) {
-    CuratorFramework client = CuratorFrameworkFactory.newClient(connectString(), new RetryForever(100));
-    client.start();
+CuratorCache startCache(CuratorFramework client, String path) {
     CuratorCache cache = CuratorCache.build(client, path);
     cache.listenable().addListener((type, before, after) -> {
         Map<String, String> children = new TreeMap<>();
@@ -18,4 +16,19 @@ void mirror(String path) {
         report("mirror", children);
     });
     cache.start();
+    return cache;
+}
+
+void mirror(String path) {
+    CuratorFramework client = CuratorFrameworkFactory.newClient(connectString(), new RetryForever(100));
+    Queue<CuratorCache> running = new ArrayDeque<>();
+    // CuratorCache compares versions, so its listener misses a child that was
+    // deleted and created again during a disconnection. A new cache reports it.
+    client.getConnectionStateListenable().addListener((same, state) -> {
+        if (state.isConnected()) {
+            Optional.ofNullable(running.poll()).ifPresent(CuratorCache::close);
+            running.add(startCache(client, path));
+        }
+    });
+    client.start();
 }

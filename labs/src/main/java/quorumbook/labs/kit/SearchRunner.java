@@ -1,5 +1,8 @@
 package quorumbook.labs.kit;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +25,15 @@ final class SearchRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SearchRunner.class);
     private static final int SHORT_TIMEOUT_DIVISOR = 3;
 
+    /** Far more than a trial can run. An author may write Integer.MAX_VALUE for a budget without a limit. */
+    private static final int MAX_CASES = 1_000_000;
+
     private final Trial trial;
     private final List<Search> searches;
     private final SearchListener listener;
     private final CasePool pool;
+    private final List<Integer> firstNumbers = new CopyOnWriteArrayList<>();
+    private final Set<CaseTask> started = ConcurrentHashMap.newKeySet();
     private volatile CaseJvms shared;
 
     private SearchRunner(Trial trial, List<Search> searches) {
@@ -60,7 +68,9 @@ final class SearchRunner implements AutoCloseable {
         long seed = trial.bench().given().seed();
         List<List<CompletableFuture<List<CaseTask>>>> waves = new ArrayList<>();
         for (int index = 0; index < searches.size(); index++) {
-            waves.add(SearchWaves.submit(pool, index, searches.get(index), seed, index == 0 ? done : List.of()));
+            Search search = searches.get(index);
+            firstNumbers.add(trial.reserveCaseNumbers(search.scenarios.size() + Math.min(search.budget, MAX_CASES)));
+            waves.add(SearchWaves.submit(pool, index, search, seed, index == 0 ? done : List.of()));
         }
         for (int index = 0; index < searches.size(); index++) {
             pool.begin(index);
@@ -199,7 +209,7 @@ final class SearchRunner implements AutoCloseable {
         try (CasePool own = new CasePool(
                 List.of(search),
                 (any, cancelled) ->
-                        runCase(search, new Case.Setting(plan, trial.nextCaseNumber(), jvms, 1, true, cancelled)))) {
+                        runCase(search, new Case.Setting(plan, trial.reserveCaseNumbers(1), jvms, 1, true, cancelled)))) {
             own.submit(List.of(task));
             own.begin(0);
             return task.result().get();
@@ -210,7 +220,15 @@ final class SearchRunner implements AutoCloseable {
         int divisor = pool.hasDismissedAFailure() ? 1 : SHORT_TIMEOUT_DIVISOR;
         return runCase(
                 searches.get(task.search()),
-                new Case.Setting(task.plan(), trial.nextCaseNumber(), shared, divisor, false, cancelled));
+                new Case.Setting(task.plan(), numberOf(task), shared, divisor, false, cancelled));
+    }
+
+    /**
+     * The number is in the case's paths, and so decides the order of a program's hash map. It must not depend on when the case starts.
+     * A case that was cancelled needs new paths.
+     */
+    private int numberOf(CaseTask task) {
+        return started.add(task) ? firstNumbers.get(task.search()) + task.position() : trial.reserveCaseNumbers(1);
     }
 
     private CaseResult runCase(Search search, Case.Setting setting) {

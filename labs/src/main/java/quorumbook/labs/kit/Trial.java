@@ -242,8 +242,9 @@ public sealed class Trial permits Case {
         return lab;
     }
 
-    int nextCaseNumber() {
-        return cases.incrementAndGet();
+    /** Returns the first of them. */
+    int reserveCaseNumbers(int count) {
+        return cases.getAndAdd(count) + 1;
     }
 
     /** Says what the lab does, where that is shown: in the failing example of a search. */
