@@ -1,10 +1,10 @@
 package quorumbook.labs.fault;
 
-import quorumbook.labs.history.Event;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.zookeeper.WatchedEvent;
+import quorumbook.labs.history.Event;
 
 /** Shows a ZooKeeper connection to an {@link Interceptor}. It holds no lock while the interceptor runs. */
 final class InterceptedZooKeeper implements Conversation {

@@ -1,8 +1,5 @@
 package quorumbook.labs.fault;
 
-import java.util.stream.Stream;
-import org.apache.zookeeper.proto.CreateRequest;
-import org.apache.zookeeper.CreateMode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,9 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Record;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.MultiResponse;
@@ -23,6 +22,7 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.CheckVersionRequest;
+import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataResponse;
@@ -119,7 +119,8 @@ final class ZooKeeperDecoder {
         }
         CreateRequest request = read(new CreateRequest(), frame, REQUEST_BODY);
         boolean hasData = request.getData() != null && request.getData().length > 0;
-        boolean ephemeral = CreateMode.fromFlag(request.getFlags(), CreateMode.PERSISTENT).isEphemeral();
+        boolean ephemeral =
+                CreateMode.fromFlag(request.getFlags(), CreateMode.PERSISTENT).isEphemeral();
         return Texts.join(
                 " ",
                 Stream.of(hasData ? data(request.getData()) : "", ephemeral ? "ephemeral" : "")

@@ -1,12 +1,12 @@
 package quorumbook.labs.kit;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,8 +208,8 @@ final class SearchRunner implements AutoCloseable {
         CaseTask task = new CaseTask(0, 0, plan);
         try (CasePool own = new CasePool(
                 List.of(search),
-                (any, cancelled) ->
-                        runCase(search, new Case.Setting(plan, trial.reserveCaseNumbers(1), jvms, 1, true, cancelled)))) {
+                (any, cancelled) -> runCase(
+                        search, new Case.Setting(plan, trial.reserveCaseNumbers(1), jvms, 1, true, cancelled)))) {
             own.submit(List.of(task));
             own.begin(0);
             return task.result().get();

@@ -77,7 +77,8 @@ final class CallSteps {
                                 "sendOffsetsToTransaction",
                                 "commitTransaction",
                                 "abortTransaction")
-                        && !(call.is("onPartitionsRevoked", "onPartitionsLost") && call.details().equals("[]"));
+                        && !(call.is("onPartitionsRevoked", "onPartitionsLost")
+                                && call.details().equals("[]"));
     }
 
     private static Step step(Event.ClientCalled event, Instant at, String text) {

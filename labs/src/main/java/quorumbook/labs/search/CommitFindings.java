@@ -1,12 +1,12 @@
 package quorumbook.labs.search;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.output.ClientCall;
@@ -127,7 +127,8 @@ final class CommitFindings {
         List<Step> later = steps.subList(index + 1, steps.size());
         return !later.isEmpty()
                 && later.get(0).kind() == Counterexample.Kind.DISTURBANCE
-                && later.stream().noneMatch(step -> step.worker().equals(steps.get(index).worker()));
+                && later.stream()
+                        .noneMatch(step -> step.worker().equals(steps.get(index).worker()));
     }
 
     private static boolean isReportOf(ClientCall.Item item, Step step) {

@@ -1,6 +1,5 @@
 package quorumbook.labs.search;
 
-import quorumbook.labs.text.WorkerNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -13,6 +12,7 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 
 /** Merges repeated steps, and then keeps those with the most {@link Relevance}. */
 final class Shortening {
@@ -120,8 +120,14 @@ final class Shortening {
         String worker = skipped.get(0).worker();
         if (!worker.isEmpty()
                 && skipped.stream().allMatch(step -> step.worker().equals(worker))
-                && steps.stream().anyMatch(step -> !step.worker().isEmpty() && !step.worker().equals(worker))) {
-            return Step.of(Kind.GAP, skipped.get(0).event(), "", Texts.of("({0} more steps of {1})", skipped.size(), WorkerNames.translatable(worker)));
+                && steps.stream()
+                        .anyMatch(step ->
+                                !step.worker().isEmpty() && !step.worker().equals(worker))) {
+            return Step.of(
+                    Kind.GAP,
+                    skipped.get(0).event(),
+                    "",
+                    Texts.of("({0} more steps of {1})", skipped.size(), WorkerNames.translatable(worker)));
         }
         long disturbances =
                 skipped.stream().filter(step -> step.kind() == Kind.DISTURBANCE).count();

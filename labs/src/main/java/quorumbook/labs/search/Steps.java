@@ -48,7 +48,8 @@ public final class Steps {
                 .map(step -> step.isExpiry() && !isFollowedByRequest(step, steps)
                         ? step.saying(Texts.of("watch event Expired; no request follows"))
                         : step)
-                .map(step -> step.event() instanceof Event.Notified watch && watch.type().equals(Event.Notified.CLOSED)
+                .map(step -> step.event() instanceof Event.Notified watch
+                                && watch.type().equals(Event.Notified.CLOSED)
                         ? step.saying(Texts.of("the client closes its session"))
                         : step)
                 .toList();

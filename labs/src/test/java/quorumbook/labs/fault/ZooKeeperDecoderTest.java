@@ -29,12 +29,15 @@ class ZooKeeperDecoderTest {
 
     private static String detailsOfCreate(byte[] data, CreateMode mode) throws IOException {
         CreateRequest request = new CreateRequest("/a", data, Ids.OPEN_ACL_UNSAFE, mode.toFlag());
-        return ZooKeeperDecoder.request(frame(OpCode.create, request)).orElseThrow().details();
+        return ZooKeeperDecoder.request(frame(OpCode.create, request))
+                .orElseThrow()
+                .details();
     }
 
     @Test
     void aCreateShowsItsDataAndWhetherItIsEphemeral() throws IOException {
-        assertThat(detailsOfCreate("up".getBytes(UTF_8), CreateMode.EPHEMERAL_SEQUENTIAL)).isEqualTo("\"up\" ephemeral");
+        assertThat(detailsOfCreate("up".getBytes(UTF_8), CreateMode.EPHEMERAL_SEQUENTIAL))
+                .isEqualTo("\"up\" ephemeral");
         assertThat(detailsOfCreate(new byte[] {0, -1}, CreateMode.PERSISTENT)).isEqualTo("0x00ff");
         assertThat(detailsOfCreate(new byte[0], CreateMode.PERSISTENT)).isEmpty();
     }

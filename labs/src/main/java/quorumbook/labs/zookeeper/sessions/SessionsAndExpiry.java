@@ -56,7 +56,9 @@ public final class SessionsAndExpiry extends Exercise {
     }
 
     private static Builder withHeadlines(Builder exercise) {
-        return exercise.onFailure("there is one znode below the folder", "Your code had no znode registered when the check looked for it.")
+        return exercise.onFailure(
+                        "there is one znode below the folder",
+                        "Your code had no znode registered when the check looked for it.")
                 .onFailure(
                         "the znode is ephemeral, so that it goes with its session",
                         "Your code registered a persistent znode.")
