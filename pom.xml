@@ -91,8 +91,9 @@
         <!-- Whether a file, a method or a name that is too long fails the build. -->
         <checkstyle.fail>false</checkstyle.fail>
 
-        <!-- What the second-tier compiler gains tests, it takes from the servers beside them. -->
-        <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+        <!-- The second-tier compiler would take processor time from the servers. Without it, the default code cache has only
+             48 MB, which the tests fill. Linking a lambda then fails with a NoSuchMethodException. -->
+        <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC</tests.jvm>
 
         <!-- mvn verify -Dlab=zookeeper/tree proves one exercise; empty: all. -->
         <lab></lab>
@@ -788,6 +789,7 @@
                                 <arg>-Werror</arg>
                                 <arg>-J-XX:+UseParallelGC</arg>
                                 <arg>-J-XX:TieredStopAtLevel=1</arg>
+                                <arg>-J-XX:ReservedCodeCacheSize=160m</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
