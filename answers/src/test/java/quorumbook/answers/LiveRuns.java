@@ -60,7 +60,7 @@ final class LiveRuns {
             throws IOException, InterruptedException {
         buildLearnerArchives();
         try (Program program = Program.begin(Places.ofThisUser(), RuntimeChoice.of(runtime))) {
-            new LiveProof(program, Answers.BOOK, Integer.getInteger("benches", Jobs.here())).run(answers, live -> {
+            new LiveProof(program, Answers.BOOK, Integer.getInteger("benches", Jobs.here()), 0).run(answers, live -> {
                 ProofResult result = Answers.RECORDINGS.compare(live);
                 System.out.printf(
                         "%-10s  %-75s  %5.1f s  %s %s%n",

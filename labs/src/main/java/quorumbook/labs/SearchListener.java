@@ -19,6 +19,11 @@ public interface SearchListener {
     /** The whole search follows. The fault did not happen if the program no longer sends that request. */
     default void lastFailurePasses(boolean faultHappened) {}
 
+    /** For an author: each search of walks also runs those up to this number. */
+    default int walks() {
+        return 0;
+    }
+
     default void claimPassed(String claim) {}
 
     /** A case has failed, and is now repeated. The report is what the check would say if it failed again. */

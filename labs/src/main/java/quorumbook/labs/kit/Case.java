@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +32,13 @@ import quorumbook.labs.text.WorkerNames;
  */
 public final class Case extends Trial {
     /** A program that has work left usually sends its next request within this time. */
-    private static final Duration QUIET = Duration.ofMillis(50);
+    static final Duration QUIET = Duration.ofMillis(50);
 
     /** All other cases are derived from the undisturbed one, so it must not miss a request. */
     private static final Duration QUIET_IF_UNDISTURBED = Duration.ofMillis(120);
 
     /** A program that polls is never quiet. */
-    private static final Duration MAX_SETTLING = Duration.ofSeconds(1);
+    static final Duration MAX_SETTLING = Duration.ofSeconds(1);
 
     private static final int MAX_RELAPSES = 5;
 
@@ -49,7 +50,9 @@ public final class Case extends Trial {
     private final Map<Thread, String> charged = new ConcurrentHashMap<>();
     private final Set<Thread> intervening = ConcurrentHashMap.newKeySet();
     private final CaseData data = new CaseData(bench());
+    private final WalkGate gate = new WalkGate();
     final CaseJvms.Placement placement;
+    final Walk walk;
 
     /**
      * @param serial makes the names of the case's znodes and topics unique in the trial
@@ -63,11 +66,13 @@ public final class Case extends Trial {
         super(
                 trial,
                 trial.bench().forCase(() -> end.isOver() || setting.cancelled().getAsBoolean()),
-                setting.serial());
+                setting.serial(),
+                setting.plan().walk().map(walk -> (long) walk.number()).orElse(trial.bench().given().seed()));
         this.setting = setting;
         this.end = end;
         this.placement = setting.jvms().new Placement();
         this.injector = new Injector(setting.plan());
+        this.walk = new Walk(this, gate, injector, setting.plan().walk());
     }
 
     static CaseResult run(Trial trial, Setting setting, Search.Scenario scenario) {
@@ -84,7 +89,8 @@ public final class Case extends Trial {
             run.endWith(e);
         }
         int requests = run.evidence().all(Event.Requested.class).size();
-        CaseResult result = run.end.finish(run.bench().begun(), run.injector, run.output(), run.data, requests);
+        Trace trace = run.walk.taken().map(walk -> new Trace(Plan.of(walk), List.of())).orElseGet(run.injector::trace);
+        CaseResult result = run.end.finish(run.bench().begun(), trace, run.injector.reachedAll(), run.output(), run.data, requests);
         run.cleanUp(result);
         return result;
     }
@@ -99,6 +105,8 @@ public final class Case extends Trial {
             }
         } catch (Exception e) {
             Unexpected.logFailedPoll("A case was not cleaned up; the next reset will do that.", e);
+        } finally {
+            gate.releaseAll();
         }
     }
 
@@ -119,7 +127,7 @@ public final class Case extends Trial {
         closeWindows();
     }
 
-    private void closeWindows() throws InterruptedException {
+    void closeWindows() throws InterruptedException {
         injector.closeWindows();
         if (!bench().patience().holds(Worker.CALL_TIMEOUT.multipliedBy(3), () -> !injector.isRunning())) {
             throw new ClusterException("A disturbance did not end. Is the machine busy?");
@@ -139,7 +147,7 @@ public final class Case extends Trial {
     /** Waits until no disturbance runs and the workers have stopped sending requests, or for a second if they do not stop. */
     public void settle() throws InterruptedException {
         Patience patience = bench().patience();
-        boolean isBaseline = setting.plan().injections().isEmpty() && injector.hasWindows();
+        boolean isBaseline = setting.plan().isUndisturbed() && injector.hasWindows();
         Duration quiet = isBaseline ? QUIET_IF_UNDISTURBED : QUIET;
         // Measuring the spare processor time costs some itself, so only the wait that decides the search's cases does
         // it.
@@ -151,7 +159,7 @@ public final class Case extends Trial {
         lookSinceDisturbance(patience, MAX_SETTLING, () -> isQuietFor(quiet), Boolean::booleanValue);
     }
 
-    private boolean isQuietFor(Duration quiet) {
+    boolean isQuietFor(Duration quiet) {
         return !(isScenarioThread() && injector.isRunning())
                 && traffic.values().stream()
                         .allMatch(worker -> worker.quietFor().compareTo(quiet) >= 0);
@@ -282,11 +290,13 @@ public final class Case extends Trial {
     /** An instance of the program. The workers of one case are in different JVMs, each of which other cases use too. */
     @Override
     public Worker worker(String name) {
-        CaseTraffic own = new CaseTraffic(this, injector, WorkerNames.translatable(name));
+        CaseTraffic own = new CaseTraffic(this, injector, gate, WorkerNames.translatable(name));
         if (traffic.putIfAbsent(name, own) != null) {
             throw new IllegalArgumentException("The case has two workers named \"%s\".".formatted(name));
         }
-        return add(new Worker(this, name, placement.next(), Optional.of(own)));
+        // A walk may replace its workers many times, and a new JVM for each would take too long.
+        int jvms = setting.plan().walk().isPresent() ? Math.max(1, lab().programs()) : Integer.MAX_VALUE;
+        return add(new Worker(this, name, placement.next(jvms), Optional.of(own)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.Trace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,12 +55,12 @@ final class CaseEnd {
         }
     }
 
-    synchronized CaseResult finish(Instant began, Injector injector, TrialOutput output, CaseData data, int requests) {
+    synchronized CaseResult finish(Instant began, Trace trace, boolean reached, TrialOutput output, CaseData data, int requests) {
         over = true;
         return new CaseResult(
                 began,
-                injector.trace(),
-                injector.reachedAll(),
+                trace,
+                reached,
                 requests,
                 failure,
                 check,

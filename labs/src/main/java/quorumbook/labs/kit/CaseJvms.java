@@ -29,8 +29,9 @@ final class CaseJvms implements AutoCloseable {
         private final AtomicInteger workers = new AtomicInteger();
         private volatile Optional<Programs> common = Optional.empty();
 
-        Programs next() {
-            int index = workers.getAndIncrement();
+        /** @param most how many JVMs the case uses in turn */
+        Programs next(int most) {
+            int index = workers.getAndIncrement() % most;
             return common.orElse((client, reach, call, sink) -> jvm(index).start(client, reach, call, sink));
         }
 

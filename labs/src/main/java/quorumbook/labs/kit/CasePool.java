@@ -43,6 +43,7 @@ final class CasePool implements AutoCloseable {
     private int dismissed;
     private boolean grown;
     private boolean closed;
+    private boolean ignoresFailures;
 
     /** Runs one case, which ends soon after {@code cancelled} has become true. */
     interface Runner {
@@ -52,6 +53,13 @@ final class CasePool implements AutoCloseable {
     CasePool(List<Search> searches, Runner runner) {
         this.searches = searches;
         this.runner = runner;
+    }
+
+    /** A pool in which a failure suspends nothing. */
+    static CasePool ignoringFailures(Search search, Runner runner) {
+        CasePool pool = new CasePool(List.of(search), runner);
+        pool.ignoresFailures = true;
+        return pool;
     }
 
     synchronized void submit(List<CaseTask> tasks) {
@@ -112,7 +120,7 @@ final class CasePool implements AutoCloseable {
     }
 
     private boolean isSuspended(CaseTask task) {
-        return failures.lower(task) != null;
+        return !ignoresFailures && failures.lower(task) != null;
     }
 
     private boolean mostlyWaits(CaseTask task) {

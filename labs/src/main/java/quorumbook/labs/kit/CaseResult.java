@@ -45,7 +45,11 @@ record CaseResult(
                         .toString());
     }
 
+    /** A shorter walk has fewer steps, and must still count as the same failure. */
     private long scenarioSteps() {
+        if (trace.plan().walk().isPresent()) {
+            return 0;
+        }
         return failure.orElseThrow().stream()
                 .filter(event -> event instanceof Event.Intervened step && step.cause() == Event.Intervention.SCENARIO)
                 .count();

@@ -19,6 +19,6 @@ record CaseTask(
     }
 
     boolean isUndisturbed() {
-        return plan.injections().isEmpty();
+        return plan.isUndisturbed();
     }
 }

@@ -24,15 +24,21 @@ final class CaseTraffic implements Interceptor {
 
     private final Case run;
     private final Injector injector;
+    private final WalkGate gate;
     private final String worker;
     private final AtomicInteger events = new AtomicInteger();
     private volatile long activeAt = System.nanoTime();
     private volatile boolean reconnecting;
 
-    CaseTraffic(Case run, Injector injector, String worker) {
+    CaseTraffic(Case run, Injector injector, WalkGate gate, String worker) {
         this.run = run;
         this.injector = injector;
+        this.gate = gate;
         this.worker = worker;
+    }
+
+    void killed() {
+        gate.killed(worker);
     }
 
     Duration quietFor() {
@@ -42,12 +48,14 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public Optional<ReplyHandler> request(ClientRequest request) {
+        Runnable answered = gate.enter(worker);
         activeAt = System.nanoTime();
         reconnecting = false;
         Optional<Disturbance> planned =
                 injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST, Timing.BEFORE_REPLY));
         if (planned.filter(each -> each.timing == Timing.BEFORE_REQUEST && disconnects(each, request))
                 .isPresent()) {
+            answered.run();
             return Optional.empty();
         }
         Optional<Disturbance> atReply = planned.filter(each -> each.timing == Timing.BEFORE_REPLY);
@@ -55,7 +63,9 @@ final class CaseTraffic implements Interceptor {
             @Override
             public boolean passes(Reply reply) {
                 record(request, reply);
-                return atReply.filter(each -> disconnects(each, request)).isEmpty();
+                boolean passes = atReply.filter(each -> disconnects(each, request)).isEmpty();
+                answered.run();
+                return passes;
             }
 
             @Override
@@ -67,6 +77,7 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public boolean requestWithoutReply(ClientRequest request) {
+        gate.enter(worker).run();
         activeAt = System.nanoTime();
         reconnecting = false;
         boolean passes = injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST))
@@ -79,6 +90,10 @@ final class CaseTraffic implements Interceptor {
     }
 
     void reported(Report report) {
+        if (gate.countsReports(report.what())) {
+            gate.enter(worker).run();
+            activeAt = System.nanoTime();
+        }
         ClientRequest point =
                 new ClientRequest("report " + report.what(), report.what(), report.value(), false, Set.of());
         injector.visit(worker, point, EnumSet.of(Timing.DURING_REPORT)).ifPresent(planned -> apply(planned, point));

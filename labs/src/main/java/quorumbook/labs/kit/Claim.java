@@ -81,6 +81,11 @@ public final class Claim {
         return Search.when(phase, scenarios).proving(this);
     }
 
+    /** A search whose cases are random {@link Walk}s. They are the same for every attempt. List it after the systematic searches. */
+    public Search holdsInWalks(String phase, Walk.Scenario scenario) {
+        return Search.ofWalks(phase, scenario).proving(this);
+    }
+
     public String id() {
         return id;
     }

@@ -30,6 +30,10 @@ final class Injector {
     private final Map<String, Integer> windowCounts = new HashMap<>();
     private final Set<Disturbance> used = new HashSet<>();
     private final List<Visit> visits = new ArrayList<>();
+    /** For each worker, what a walk wants at its next request, and what it is getting at the current one. */
+    private final Map<String, Disturbance> armed = new HashMap<>();
+
+    private final Map<String, Disturbance> triggered = new HashMap<>();
     private boolean lostProtectedCreate;
     private int begun;
     private int repeatsLeft;
@@ -66,10 +70,35 @@ final class Injector {
 
     synchronized void closeWindows() {
         windows.clear();
+        armed.clear();
+        triggered.clear();
+    }
+
+    /** The disturbance happens once, at the worker's next request to which it applies. */
+    synchronized void arm(String worker, Disturbance disturbance) {
+        armed.put(worker, disturbance);
+    }
+
+    synchronized boolean isArmed(String worker) {
+        return armed.containsKey(worker);
     }
 
     /** Passes a point. If it returns a disturbance, call {@link #begin} and {@link #end} around its action. */
     synchronized Optional<Disturbance> visit(String worker, ClientRequest request, Set<Disturbance.Timing> timings) {
+        Disturbance next = armed.get(worker);
+        if (next == null
+                || !timings.contains(next.timing)
+                || !next.filter.test(request)
+                || (lostProtectedCreate && losesProtectedCreate(next, request))) {
+            return visitWindow(worker, request, timings);
+        }
+        armed.remove(worker);
+        triggered.put(worker, next);
+        lostProtectedCreate |= losesProtectedCreate(next, request);
+        return Optional.of(next);
+    }
+
+    private Optional<Disturbance> visitWindow(String worker, ClientRequest request, Set<Disturbance.Timing> timings) {
         Window window = windows.get(worker);
         List<Integer> applicable = window == null
                 ? List.of()
@@ -156,7 +185,7 @@ final class Injector {
     /** False if the scenario has stopped disturbing while the reply was on its way. */
     synchronized boolean begin(String worker, Disturbance disturbance) {
         Window window = windows.get(worker);
-        if (window == null || !window.disturbances().contains(disturbance)) {
+        if (!triggered.remove(worker, disturbance) && (window == null || !window.disturbances().contains(disturbance))) {
             return false;
         }
         applied++;

@@ -39,6 +39,10 @@ final class Phases {
         return evidence.lastTrial().find(CHARGED).equals(Optional.of(check));
     }
 
+    static boolean hasBegun(Evidence evidence, String name) {
+        return evidence.lastTrial().all(Event.Phase.class).stream().anyMatch(phase -> phase.name().equals(name));
+    }
+
     static boolean hasConnectionFault(Evidence evidence) {
         return !evidence.all(Event.Inflicted.class).isEmpty()
                 || evidence.all(Event.Intervened.class).stream()

@@ -68,7 +68,20 @@ final class ProgramChecks {
         return prerequisite.map(Claim::id).map(check::after).orElse(check);
     }
 
+    /** A trial begins each search unless an earlier one has failed, so leaving out an absent one cannot make a wrong program pass. */
     private static Judge judge(Claim claim, List<Search> searches) {
+        if (searches.stream().noneMatch(search -> !search.mayBeAbsent && search.claims().anyMatch(claim::equals))) {
+            return judgeByAll(claim, searches);
+        }
+        return evidence -> judgeByAll(
+                        claim,
+                        searches.stream()
+                                .filter(search -> !search.mayBeAbsent || Phases.hasBegun(evidence, search.phase))
+                                .toList())
+                .judge(evidence);
+    }
+
+    private static Judge judgeByAll(Claim claim, List<Search> searches) {
         Optional<Judge> searched = Stream.concat(
                         phases(searches, search -> search.claim.equals(Optional.of(claim)))
                                 .map(Checks::completes)

@@ -1,5 +1,8 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.WalkPlan;
+import quorumbook.labs.search.Plan;
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,6 +11,7 @@ import quorumbook.labs.search.FailedCase;
 /** A phase of a trial that runs its scenarios undisturbed, and then with each disturbance at each request that the program sent. */
 public final class Search {
     private static final int DEFAULT_BUDGET = 24;
+    private static final int DEFAULT_WALKS = 8;
     static final int DEFAULT_PARALLELISM = 8;
 
     final String phase;
@@ -17,7 +21,11 @@ public final class Search {
     final boolean startsEarly;
     final Optional<Claim> claim;
     final List<Claim> alsoTested;
+    final boolean mayBeAbsent;
     private final boolean independent;
+
+    /** Present if its cases are random walks. */
+    private final Optional<List<Integer>> keptWalks;
 
     private record Schedule(int budget, int parallelism, boolean startsEarly, boolean independent) {}
 
@@ -28,7 +36,7 @@ public final class Search {
     }
 
     private Search(
-            String phase, List<Scenario> scenarios, Schedule schedule, Optional<Claim> claim, List<Claim> alsoTested) {
+            String phase, List<Scenario> scenarios, Schedule schedule, Optional<Claim> claim, List<Claim> alsoTested, Optional<List<Integer>> keptWalks, boolean mayBeAbsent) {
         if (scenarios.isEmpty() || schedule.budget < 1 || schedule.parallelism < 1) {
             throw new IllegalArgumentException(Message.of(
                     "The search \"{0}\" needs a scenario, and a budget and a parallelism of at least 1.", phase));
@@ -41,6 +49,8 @@ public final class Search {
         this.independent = schedule.independent;
         this.claim = claim;
         this.alsoTested = alsoTested;
+        this.keptWalks = keptWalks;
+        this.mayBeAbsent = mayBeAbsent;
     }
 
     /**
@@ -54,11 +64,49 @@ public final class Search {
                 List.of(scenarios),
                 new Schedule(DEFAULT_BUDGET, DEFAULT_PARALLELISM, false, false),
                 Optional.empty(),
-                List.of());
+                List.of(), Optional.empty(), false);
+    }
+
+    static Search ofWalks(String phase, Walk.Scenario scenario) {
+        Scenario walking = run -> {
+            scenario.run(run, run.walk);
+            run.walk.requireRun();
+        };
+        Schedule schedule = new Schedule(DEFAULT_WALKS, DEFAULT_PARALLELISM, false, false);
+        return new Search(phase, List.of(walking), schedule, Optional.empty(), List.of(), Optional.of(List.of()), true);
+    }
+
+    /** Also runs the walks with these numbers, such as one that {@code prove --walks} has found. */
+    public Search keep(Integer... walks) {
+        List<Integer> earlier = keptWalks.orElseThrow(() -> new IllegalStateException(
+                "The search \"%s\" has no walks. Create it with Claim.holdsInWalks(…).".formatted(phase)));
+        List<Integer> all = Stream.concat(earlier.stream(), Stream.of(walks)).toList();
+        return new Search(phase, scenarios, schedule(), claim, alsoTested, Optional.of(all), mayBeAbsent);
+    }
+
+    /** Empty for a systematic search. */
+    List<Plan> walks() {
+        return keptWalks.stream()
+                .flatMap(kept -> Stream.concat(IntStream.rangeClosed(1, budget).boxed(), kept.stream()))
+                .distinct()
+                .map(number -> Plan.of(new WalkPlan(number, List.of())))
+                .toList();
+    }
+
+    Search withWalksUpTo(int number) {
+        return keptWalks.isPresent() ? budget(Math.max(budget, number)) : this;
+    }
+
+    /**
+     * For a search that is added to an exercise whose results are stored already. If a trial has not reached it, its claims are judged
+     * by their other searches. So stored receipts keep their verdicts. Walks always behave like this.
+     */
+    public Search addedLater() {
+        return new Search(phase, scenarios, schedule(), claim, alsoTested, keptWalks, true);
     }
 
     Search proving(Claim proved) {
-        return new Search(phase, scenarios, schedule(), Optional.of(proved), alsoTested);
+        return new Search(phase, scenarios, schedule(), Optional.of(proved), alsoTested, keptWalks, mayBeAbsent);
     }
 
     /** The scenarios also {@link Case#charge(Claim, Trial.Action) charge} these claims, which hold only once this search has passed. */
@@ -68,10 +116,10 @@ public final class Search {
                 scenarios,
                 schedule(),
                 claim,
-                Stream.concat(alsoTested.stream(), Stream.of(others)).toList());
+                Stream.concat(alsoTested.stream(), Stream.of(others)).toList(), keptWalks, mayBeAbsent);
     }
 
-    /** The most disturbed cases, for all scenarios together. */
+    /** The most disturbed cases, for all scenarios together. For walks, their number; the default is then 8. */
     public Search budget(int cases) {
         return with(new Schedule(cases, parallelism, startsEarly, independent));
     }
@@ -104,6 +152,7 @@ public final class Search {
         return isIndependent()
                 && claim.isPresent()
                 && phase.equals(failure.phase())
+                && failure.plan().walk().isPresent() == keptWalks.isPresent()
                 && scenario >= 0
                 && scenario < scenarios.size();
     }
@@ -118,7 +167,7 @@ public final class Search {
                 .map(scenario -> claim.<Scenario>map(proved -> run -> run.charge(proved, () -> scenario.run(run)))
                         .orElse(scenario))
                 .toList();
-        return new Search(phase, charging, schedule(), claim, alsoTested);
+        return new Search(phase, charging, schedule(), claim, alsoTested, keptWalks, mayBeAbsent);
     }
 
     private Schedule schedule() {
@@ -126,6 +175,6 @@ public final class Search {
     }
 
     private Search with(Schedule other) {
-        return new Search(phase, scenarios, other, claim, alsoTested);
+        return new Search(phase, scenarios, other, claim, alsoTested, keptWalks, mayBeAbsent);
     }
 }

@@ -24,7 +24,7 @@ final class SearchLog {
     void casePassed(CaseResult result, CaseOutcome outcome) {
         result.notes().forEach(trial::record);
         tried.add(new Event.SearchedCase(result.trace().plan().id(), outcome));
-        if (result.trace().plan().injections().isEmpty()) {
+        if (result.trace().plan().isUndisturbed()) {
             undisturbedRequests += result.requests();
         }
     }

@@ -38,9 +38,9 @@ final class SearchRunner implements AutoCloseable {
 
     private SearchRunner(Trial trial, List<Search> searches) {
         this.trial = trial;
-        this.searches = searches;
         this.listener = trial.bench().searchListener();
-        this.pool = new CasePool(searches, this::runWithOthers);
+        this.searches = searches.stream().map(each -> each.withWalksUpTo(listener.walks())).toList();
+        this.pool = new CasePool(this.searches, this::runWithOthers);
         this.shared = new CaseJvms(trial.bench().programs());
     }
 
@@ -69,7 +69,7 @@ final class SearchRunner implements AutoCloseable {
         List<List<CompletableFuture<List<CaseTask>>>> waves = new ArrayList<>();
         for (int index = 0; index < searches.size(); index++) {
             Search search = searches.get(index);
-            firstNumbers.add(trial.reserveCaseNumbers(search.scenarios.size() + Math.min(search.budget, MAX_CASES)));
+            firstNumbers.add(trial.reserveCaseNumbers(search.scenarios.size() + search.walks().size() + Math.min(search.budget, MAX_CASES)));
             waves.add(SearchWaves.submit(pool, index, search, seed, index == 0 ? done : List.of()));
         }
         for (int index = 0; index < searches.size(); index++) {
@@ -171,12 +171,11 @@ final class SearchRunner implements AutoCloseable {
         if (first.failure().isPresent()) {
             listener.confirming(() -> log.provisional(first));
         }
-        trial.bench().phase(Message.of("repeating a case, when {0}", search.phase));
         pool.awaitCancelled();
-        CaseResult second;
-        try (CaseJvms own = new CaseJvms(trial.bench().programs())) {
-            second = runAlone(search, task.plan(), own);
+        if (task.plan().walk().isPresent() && first.failure().isPresent()) {
+            confirmShrunk(search, first, log);
         }
+        CaseResult second = repeat(search, task.plan());
         if (!second.passed()) {
             endTrial(search, second, log, second.check());
         }
@@ -184,6 +183,25 @@ final class SearchRunner implements AutoCloseable {
         log.casePassed(second, CaseOutcome.NOT_REPRODUCED);
         task.trace().complete(second.trace());
         pool.dismiss(task);
+    }
+
+    /** Ends the trial if a shorter walk fails too. That may depend on timing, so the whole walk is repeated if it does not. */
+    private void confirmShrunk(Search search, CaseResult first, SearchLog log) throws Exception {
+        trial.bench().phase(Message.of("looking for a shorter case that fails, when {0}", search.phase));
+        Plan shrunk = WalkReruns.shrink(
+                search, first, (task, cancelled) -> runShared(search, task.plan(), trial.reserveCaseNumbers(1), cancelled));
+        LOG.info("{} was shrunk to {}.", first.trace().plan(), shrunk);
+        CaseResult result = repeat(search, shrunk);
+        if (result.failure().isPresent()) {
+            endTrial(search, result, log, result.check());
+        }
+    }
+
+    private CaseResult repeat(Search search, Plan plan) throws Exception {
+        trial.bench().phase(Message.of("repeating a case, when {0}", search.phase));
+        try (CaseJvms own = new CaseJvms(trial.bench().programs())) {
+            return runAlone(search, plan, own);
+        }
     }
 
     private void endTrial(Search search, CaseResult result, SearchLog log, Optional<String> check) throws Exception {
@@ -217,10 +235,12 @@ final class SearchRunner implements AutoCloseable {
     }
 
     private CaseResult runWithOthers(CaseTask task, BooleanSupplier cancelled) {
+        return runShared(searches.get(task.search()), task.plan(), numberOf(task), cancelled);
+    }
+
+    private CaseResult runShared(Search search, Plan plan, int number, BooleanSupplier cancelled) {
         int divisor = pool.hasDismissedAFailure() ? 1 : SHORT_TIMEOUT_DIVISOR;
-        return runCase(
-                searches.get(task.search()),
-                new Case.Setting(task.plan(), numberOf(task), shared, divisor, false, cancelled));
+        return runCase(search, new Case.Setting(plan, number, shared, divisor, false, cancelled));
     }
 
     /**

@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,7 +11,8 @@ import quorumbook.labs.search.Trace;
 
 /**
  * The cases of one search, in three waves: undisturbed, with one disturbance, and the follow-ups. A wave is planned and submitted
- * when all of the previous one has passed, so the choice of cases does not depend on the order in which they finish.
+ * when all of the previous one has passed, so the choice of cases does not depend on the order in which they finish. Random walks
+ * are a single wave.
  */
 final class SearchWaves {
     private final CasePool pool;
@@ -26,6 +28,10 @@ final class SearchWaves {
     static List<CompletableFuture<List<CaseTask>>> submit(
             CasePool pool, int index, Search search, long seed, List<CaseResult> done) {
         SearchWaves waves = new SearchWaves(pool, index);
+        if (!search.walks().isEmpty()) {
+            List<Plan> plans = Stream.concat(done.stream().map(each -> each.trace().plan()), search.walks().stream()).toList();
+            return List.of(CompletableFuture.completedFuture(waves.submit(plans, done)));
+        }
         List<CaseTask> undisturbed = waves.submit(
                 IntStream.range(0, search.scenarios.size())
                         .mapToObj(Plan::undisturbed)

@@ -100,12 +100,12 @@ public sealed class Trial permits Case {
         this.output = new TrialOutput(bench.clock());
     }
 
-    /** For a case. Every case of every trial draws the same random values, so that the prompt and the grader try the same. */
-    Trial(Trial parent, Bench bench, int serial) {
+    /** For a case. Its seed does not depend on the trial's number, so that the prompt and the grader try the same. */
+    Trial(Trial parent, Bench bench, int serial, long seed) {
         this.lab = parent.lab;
         this.bench = bench;
         this.number = parent.number;
-        this.random = new Random(bench.given().seed());
+        this.random = new Random(seed);
         this.shared = parent.shared;
         this.suffix = parent.suffix + "-" + serial;
         this.output = new TrialOutput(bench.clock());

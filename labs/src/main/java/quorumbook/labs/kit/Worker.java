@@ -346,6 +346,7 @@ public final class Worker implements AutoCloseable {
         trial.describe("{0} is killed", name);
         if (traffic.isPresent()) {
             proxy.links().disconnect();
+            traffic.get().killed();
         }
         if (program.isPresent()) {
             program.get().kill();

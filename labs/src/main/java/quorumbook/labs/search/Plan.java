@@ -1,13 +1,26 @@
 package quorumbook.labs.search;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One case of a search: a scenario, by its index, and what is injected into it, in order. */
-public record Plan(int scenario, List<Injection> injections) {
+/** One case of a search: a scenario, by its index, and what is injected into it, in order, or else a random walk. */
+public record Plan(int scenario, List<Injection> injections, Optional<WalkPlan> walk) {
     public Plan {
         injections = List.copyOf(injections);
+    }
+
+    public Plan(int scenario, List<Injection> injections) {
+        this(scenario, injections, Optional.empty());
+    }
+
+    public static Plan of(WalkPlan walk) {
+        return new Plan(0, List.of(), Optional.of(walk));
+    }
+
+    public boolean isUndisturbed() {
+        return injections.isEmpty() && walk.isEmpty();
     }
 
     public static Plan undisturbed(int scenario) {
@@ -28,8 +41,11 @@ public record Plan(int scenario, List<Injection> injections) {
         return injections.stream().anyMatch(injection -> injection.times() > 1);
     }
 
-    /** Identifies the case in a history: {@code "s1, d2 at client#1 getData 3 x6"}. */
+    /** Identifies the case in a history: {@code "s1, d2 at client#1 getData 3 x6"} or {@code "walk 7"}. */
     public String id() {
+        if (walk.isPresent()) {
+            return "walk " + walk.get().number();
+        }
         return injections.stream()
                 .map(each -> ", d%d at %s %s %d%s"
                         .formatted(

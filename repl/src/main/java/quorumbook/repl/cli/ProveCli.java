@@ -55,6 +55,9 @@ import quorumbook.repl.workbook.quiz.RecordedAnswers;
 final class ProveCli implements Callable<Integer> {
     private static final int STOPPED = 130;
 
+    /** The proxies of all cases stay open until the trial ends. */
+    private static final int MAX_WALKS = 500;
+
     @Parameters(
             arity = "0..*",
             paramLabel = "EXERCISE",
@@ -89,6 +92,12 @@ final class ProveCli implements Callable<Integer> {
             description = "Run so many answers at the same time. Default: one per processor, if memory allows.")
     private Optional<Integer> jobs = Optional.empty();
 
+    @Option(
+            names = "--walks",
+            paramLabel = "N",
+            description = "Run the random walks 1 to N besides the usual ones, and name the first that fails.")
+    private Optional<Integer> walks = Optional.empty();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -122,7 +131,7 @@ final class ProveCli implements Callable<Integer> {
                     Span.plain(staleOnly ? "All recordings are current." : "The course has no exercises of its own.")));
             return 0;
         }
-        ProofOutput output = new ProofOutput();
+        ProofOutput output = new ProofOutput(walks.isPresent());
         Consumer<ProofResult> show = result -> screen.show(output.add(result));
         if (replay) {
             answers.forEach(answer -> show.accept(replayed(answer, recordings)));
@@ -150,6 +159,12 @@ final class ProveCli implements Callable<Integer> {
         }
         if (approve && !record && !replay) {
             throw Usage.wrong(spec, "Pages are written from recordings: give --approve with --replay or --record.");
+        }
+        if (walks.filter(number -> number < 1 || number > MAX_WALKS).isPresent()) {
+            throw Usage.wrong(spec, "--walks takes a number from 1 to %d.".formatted(MAX_WALKS));
+        }
+        if (walks.isPresent() && (record || replay)) {
+            throw Usage.wrong(spec, "A recording has only the usual walks: give --walks without --record and --replay.");
         }
         if (jobs.filter(number -> number < 1).isPresent()) {
             throw Usage.wrong(spec, "--jobs takes a number from 1 on.");
@@ -203,7 +218,7 @@ final class ProveCli implements Callable<Integer> {
             program.pullImages(answers.stream().map(Answer::lab), screen);
             screen.busy("running answers, with servers as "
                     + program.chosen().backend().name());
-            new LiveProof(program, book, jobs.orElseGet(Jobs::here))
+            new LiveProof(program, book, jobs.orElseGet(Jobs::here), walks.orElse(0))
                     .run(
                             answers,
                             live -> show.accept(

@@ -97,11 +97,9 @@ final class FencingScenarios extends SchedulerScenario {
         if (loss == Loss.EXPIRY) {
             run.step("the session of {0} expires", master::expireSessions, master.name());
         } else {
-            for (String znode : masters.electionZnodes(master)) {
                 run.step(
                         "an operator deletes the election znode of {0}",
-                        () -> Znodes.delete(run.bench(), znode), master.name());
-            }
+                        () -> masters.removeFromElection(master), master.name());
         }
     }
 

@@ -1,11 +1,12 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import quorumbook.labs.kit.Znodes;
+import java.util.Comparator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
@@ -31,6 +32,12 @@ final class Masters {
     private final List<Worker> running = new CopyOnWriteArrayList<>();
     private int count;
 
+    record ElectionZnode(String path, long czxid, long session) {
+        boolean belongsTo(Worker master) {
+            return master.link().handshakes().stream().anyMatch(each -> each.granted() == session);
+        }
+    }
+
     Masters(Case run, Jobs jobs) {
         this.run = run;
         this.jobs = jobs;
@@ -41,10 +48,18 @@ final class Masters {
         return run.worker("master " + ++count).prepare();
     }
 
+    Worker launch(Worker master) throws Exception {
+        running.add(master);
+        return master.start(Stages.runMaster(jobs.root()));
+    }
+
+    List<Worker> running() {
+        return List.copyOf(running);
+    }
+
     /** Returns when it has set a watch or sent a few requests, so that its start-up does not count against the next timeout. */
     Worker start(Worker master) throws Exception {
-        running.add(master);
-        master.start(Stages.runMaster(jobs.root()));
+        launch(master);
         run.bench()
                 .patience()
                 .holds(
@@ -99,19 +114,28 @@ final class Masters {
         return master.failure().isPresent() && isRunning(master);
     }
 
-    List<String> electionZnodes(Worker master) throws KeeperException, InterruptedException {
-        List<String> owned = new ArrayList<>();
+    /** The ephemeral children of {@code election}, oldest first. */
+    List<ElectionZnode> election() throws KeeperException, InterruptedException {
+        List<ElectionZnode> all = new ArrayList<>();
         for (String child : jobs.children(Jobs.ELECTION)) {
             String path = jobs.path(Jobs.ELECTION, child);
             Stat stat = run.bench().zooKeeper().exists(path, false);
-            if (stat != null
-                    && stat.getEphemeralOwner() != 0
-                    && master.link().handshakes().stream()
-                            .anyMatch(each -> each.granted() == stat.getEphemeralOwner())) {
-                owned.add(path);
+            if (stat != null && stat.getEphemeralOwner() != 0) {
+                all.add(new ElectionZnode(path, stat.getCzxid(), stat.getEphemeralOwner()));
             }
         }
-        return owned;
+        all.sort(Comparator.comparingLong(ElectionZnode::czxid));
+        return all;
+    }
+
+    List<ElectionZnode> electionZnodes(Worker master) throws KeeperException, InterruptedException {
+        return election().stream().filter(znode -> znode.belongsTo(master)).toList();
+    }
+
+    void removeFromElection(Worker master) throws KeeperException, InterruptedException {
+        for (ElectionZnode znode : electionZnodes(master)) {
+            Znodes.delete(run.bench(), znode.path());
+        }
     }
 
     void expectInElection(Worker active) throws KeeperException, InterruptedException {
@@ -124,18 +148,15 @@ final class Masters {
 
     /** Whether the server has carried out a write of this master below {@code election}. */
     boolean hasJoined(Worker master) {
-        return writtenPaths(master, 0).anyMatch(path -> path.startsWith(jobs.path(Jobs.ELECTION, "")));
+        return writtenPaths(master, 0, Integer.MAX_VALUE).anyMatch(path -> path.startsWith(jobs.path(Jobs.ELECTION, "")));
     }
 
     /** Gives the standby time to write, and fails if a request after its first {@code skipped} has changed anything. */
     void expectNoChange(Worker standby, int skipped, Worker active) throws Exception {
-        Callable<Optional<String>> firstChange = () -> writtenPaths(standby, skipped)
-                .filter(path -> path.startsWith(jobs.path("")) && !path.startsWith(jobs.path(Jobs.ELECTION)))
-                .findFirst();
         Waited waited = run.bench()
                 .patience()
-                .quiet(TIME_TO_WRITE, () -> firstChange.call().isPresent());
-        Optional<String> changed = firstChange.call();
+                .quiet(TIME_TO_WRITE, () -> firstChange(standby, skipped, Integer.MAX_VALUE).isPresent());
+        int requests = run.requests(standby).size();
         if (electionZnodes(active).isEmpty()) {
             run.expect(
                     !hasSession(active),
@@ -145,16 +166,31 @@ final class Masters {
             throw new ClusterException(Message.of(
                     "The session of {0} ended before the lab was ready. Is the machine busy?", active.name()));
         }
-        changed.ifPresent(path -> run.expect(
+        expectNoWrite(standby, skipped, requests, active);
+        waited.doubt().ifPresent(doubt -> {
+            throw new ClusterException(doubt);
+        });
+    }
+
+    /** Judges the standby's requests in that range of indexes. */
+    void expectNoWrite(Worker standby, int from, int to, Worker active) {
+        firstChange(standby, from, to).filter(path -> !standby.equals(active)).ifPresent(path -> run.expect(
                 false,
                 "only the active master changes anything outside election",
                 "{0} changed {1} while {2} was the elected master",
                 standby.name(),
                 path,
                 active.name()));
-        waited.doubt().ifPresent(doubt -> {
-            throw new ClusterException(doubt);
-        });
+    }
+
+    private Optional<String> firstChange(Worker master, int from, int to) {
+        return writtenPaths(master, from, to)
+                .filter(path -> path.startsWith(jobs.path("")) && !path.startsWith(jobs.path(Jobs.ELECTION)))
+                .findFirst();
+    }
+
+    boolean hasAssigned(Worker master, int from, int to) {
+        return writtenPaths(master, from, to).anyMatch(path -> path.startsWith(jobs.path(Jobs.ASSIGN, "")));
     }
 
     /** A master may have several sessions, and any of them may have owned its znode. */
@@ -164,9 +200,10 @@ final class Masters {
     }
 
     /** A multi has either reads or writes, and its path is that of its first operation that is no check. */
-    private Stream<String> writtenPaths(Worker master, int skipped) {
+    private Stream<String> writtenPaths(Worker master, int from, int to) {
         return run.requests(master).stream()
-                .skip(skipped)
+                .limit(to)
+                .skip(from)
                 .filter(request -> request.ok()
                         && WRITES.contains(request.operation())
                         && !request.details().startsWith("[get"))

@@ -27,6 +27,7 @@ public final class SchedulerAssign extends Exercise {
                                         run -> new AssignScenarios(run).tasksComeFirst(),
                                         run -> new AssignScenarios(run).masterComesLast())
                                 .budget(15),
-                        Stages.silence(NO_POLLING)));
+                        Stages.silence(NO_POLLING),
+SchedulerWalk.proving(ASSIGNED, SchedulerWalk.Stage.ASSIGN)));
     }
 }

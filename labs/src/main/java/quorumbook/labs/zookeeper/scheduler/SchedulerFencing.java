@@ -26,7 +26,8 @@ public final class SchedulerFencing extends Exercise {
                                 "the session of a standby expires",
                                 run -> new FencingScenarios(run, Loss.EXPIRY).standbyLosesItsPlace()),
                         Stages.repeatFirst(3, EARLIER),
-                        Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges())));
+                        Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
+SchedulerWalk.proving(EARLIER, SchedulerWalk.Stage.FENCING)));
     }
 
     private static Search pauses(String phase, Loss loss) {

@@ -28,6 +28,7 @@ public final class SchedulerReassign extends Exercise {
                                 run -> new ReassignScenarios(run).tasksFinish(),
                                 run -> new ReassignScenarios(run).movedTaskFinishes()),
                         Stages.repeatFirst(1, EARLIER),
-                        Stages.silence(EARLIER)));
+                        Stages.silence(EARLIER),
+SchedulerWalk.proving(MOVED, SchedulerWalk.Stage.REASSIGN)));
     }
 }

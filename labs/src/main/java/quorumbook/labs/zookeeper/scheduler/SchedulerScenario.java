@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.concurrent.Callable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
@@ -74,9 +75,9 @@ abstract class SchedulerScenario {
         } while (!tracker.waitingTasks().isEmpty());
     }
 
-    final void awaitAssigned(BooleanSupplier excused) throws Exception {
+    final void awaitAssigned(Callable<Boolean> excused) throws Exception {
         awaitNone(
-                () -> excused.getAsBoolean() ? List.of() : tracker.waitingTasks(),
+                () -> excused.call() ? List.of() : tracker.waitingTasks(),
                 "each unfinished task is assigned to a live worker",
                 "no live worker has {0}");
     }
@@ -113,12 +114,12 @@ abstract class SchedulerScenario {
         }
     }
 
-    private void awaitNone(Supplier<List<String>> names, String expected, String actual) throws Exception {
+    private void awaitNone(Callable<List<String>> names, String expected, String actual) throws Exception {
         run.await(
                 Worker.REACTION_TIMEOUT,
                 () -> {
                     tracker.catchUp();
-                    return names.get();
+                    return names.call();
                 },
                 left -> left.isEmpty() || tracker.sawViolation() || masters.hasFailure(),
                 expected,

@@ -29,6 +29,7 @@ public final class SchedulerTakeOver extends Exercise {
                                         run -> new TakeOverScenarios(run).crashDuringTakeOver())
                                 .budget(45),
                         Stages.repeatFirst(2, EARLIER),
-                        Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges())));
+                        Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
+SchedulerWalk.proving(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)));
     }
 }

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.prove;
 
+import quorumbook.labs.SearchListener;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,10 +35,13 @@ import quorumbook.repl.runtime.Program;
  * class's submissions are.
  *
  * @param jobs how many answers run at the same time, each on its own cluster
+ * @param walks see {@link SearchListener#walks}
  */
-public record LiveProof(Program program, Book book, int jobs) {
+public record LiveProof(Program program, Book book, int jobs, int walks) {
     /** For one answer, including the start of its servers. */
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+    private static final Duration TIME_PER_WALK = Duration.ofSeconds(5);
 
     /** From so many answers on, the faster server starts make up for the time that class-data archives take to build. */
     private static final int ANSWERS_WORTH_ARCHIVES = 20;
@@ -89,8 +93,8 @@ public record LiveProof(Program program, Book book, int jobs) {
         Grading grading = new Grading(
                 new Collector(papers, runtime, listener),
                 new Results(book, new Engine("prove", "", "", "", runtime.get(), "none", ""), Clock.systemUTC()),
-                () -> SubmissionRunner.trusting(program, book).withSparesFor(parallel),
-                TIMEOUT,
+                () -> runner(parallel),
+                TIMEOUT.plus(TIME_PER_WALK.multipliedBy(walks)),
                 Grading.Watcher.NONE);
         int judged = grading.grade(List.copyOf(papers.keySet()), parallel.all(), WorkList.Shapes.of(book, parallel))
                 .size();
@@ -100,6 +104,17 @@ public record LiveProof(Program program, Book book, int jobs) {
         if (judged < papers.size()) {
             throw new InterruptedException("stopped after %d of %d answers".formatted(judged, papers.size()));
         }
+    }
+
+    private SubmissionRunner runner(Jobs parallel) {
+        SubmissionRunner runner = SubmissionRunner.trusting(program, book).withSparesFor(parallel);
+        runner.followSearches(new SearchListener() {
+            @Override
+            public int walks() {
+                return walks;
+            }
+        });
+        return runner;
     }
 
     /** Takes the place of the grades folder: nothing is stored, and every result goes to the listener. */

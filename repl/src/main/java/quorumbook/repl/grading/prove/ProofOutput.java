@@ -1,5 +1,7 @@
 package quorumbook.repl.grading.prove;
 
+import quorumbook.labs.history.Event;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +15,13 @@ import quorumbook.repl.page.Tone;
 public final class ProofOutput {
     private final List<ProofResult> results = new ArrayList<>();
 
+    private final boolean namesCases;
+
+    /** @param namesCases whether to say which case of a search has failed, so that an author can keep that walk */
+    public ProofOutput(boolean namesCases) {
+        this.namesCases = namesCases;
+    }
+
     /** Counts the result and returns its line. A detail that the result before had too is not repeated. */
     public Page add(ProofResult result) {
         boolean repeats =
@@ -20,10 +29,20 @@ public final class ProofOutput {
         results.add(result);
         Page.Writing page = Page.writing()
                 .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), words(result));
+        if (namesCases) {
+            failedCase(result).ifPresent(id -> page.verbatim(Tone.PLAIN, "    The failing case is \"%s\".".formatted(id)));
+        }
         if (!result.detail().isEmpty() && !repeats) {
             page.verbatim(Tone.PLAIN, result.detail().indent(4).stripTrailing());
         }
         return page.done();
+    }
+
+    private static Optional<String> failedCase(ProofResult result) {
+        return result.run()
+                .flatMap(run -> run.history().last(Event.Searched.class))
+                .filter(Event.Searched::endedEarly)
+                .map(search -> search.cases().get(search.cases().size() - 1).id());
     }
 
     private static Span mark(ProofResult result) {

@@ -93,7 +93,7 @@ public final class SubmissionRunner implements Runner {
         fileName = String.valueOf(file.getFileName());
     }
 
-    /** Only for a learner's own test: with a last failure, a report may skip checks that would earn points. */
+    /** Not for grading: with a last failure, a report may skip checks that would earn points. */
     public void followSearches(SearchListener listener) {
         searchListener = listener;
     }

@@ -266,7 +266,7 @@ class RecordingsTest {
 
     @Test
     void theExitCodeIsZeroOnlyIfEverythingIsAsDeclared() {
-        ProofOutput output = new ProofOutput();
+        ProofOutput output = new ProofOutput(false);
 
         output.add(live(wrong(), "bad"));
         assertThat(output.exitCode()).isZero();

@@ -1,0 +1,48 @@
+package quorumbook.labs.kit;
+
+import java.util.concurrent.Callable;
+
+/** Something that may happen in a {@link Walk}. Actions with the same template are of one kind. */
+public final class WalkAction {
+    final String kind;
+    final String id;
+    final Trial.Action effect;
+    Callable<Boolean> isPossible = () -> true;
+    int weight = 1;
+    boolean needsIdle;
+    boolean isShown = true;
+
+    WalkAction(String kind, String id, Trial.Action effect) {
+        this.kind = kind;
+        this.id = id;
+        this.effect = effect;
+    }
+
+    /** It happens only while the condition holds. Shrinking removes any of the earlier actions, so state all that it needs. */
+    public WalkAction when(Callable<Boolean> condition) {
+        Callable<Boolean> earlier = isPossible;
+        isPossible = () -> earlier.call() && condition.call();
+        return this;
+    }
+
+    /** How often its kind is chosen, compared with the other kinds. The default is 1. */
+    public WalkAction weight(int relative) {
+        if (relative < 1) {
+            throw new IllegalArgumentException("The weight of \"%s\" must be at least 1.".formatted(id));
+        }
+        weight = relative;
+        return this;
+    }
+
+    /** It happens only directly after the invariants were checked. No request is held meanwhile, so it may wait for the program. */
+    public WalkAction whenIdle() {
+        needsIdle = true;
+        return this;
+    }
+
+    /** Its description is left out of a failing example. For an action that records its own steps, as a {@link Model} does. */
+    public WalkAction describesItself() {
+        isShown = false;
+        return this;
+    }
+}

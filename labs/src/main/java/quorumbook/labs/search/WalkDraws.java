@@ -1,0 +1,41 @@
+package quorumbook.labs.search;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * The random choices for one step of a walk. Each is a hash, and not the next value of a generator. So if an action is possible in one
+ * run and not in another, the other choices stay the same.
+ */
+public record WalkDraws(int walk, int position) {
+    /** Some bugs need many actions of one kind, or none of another. So each walk scales the weight of each kind by one of these. */
+    private static final List<Double> EMPHASIS = List.of(0.3, 1.0, 1.0, 2.5);
+
+    private static final double SHARE_AT_ONCE = 0.25;
+    private static final double SHARE_WHEN_IDLE = 0.2;
+
+    /** See {@link WalkStep#requests}. */
+    public int requests(int most) {
+        SplittableRandom random = random(position, "requests");
+        double kind = random.nextDouble();
+        if (kind < SHARE_WHEN_IDLE) {
+            return WalkStep.IDLE;
+        }
+        return kind < SHARE_WHEN_IDLE + SHARE_AT_ONCE ? 0 : 1 + random.nextInt(most);
+    }
+
+    /** The kind with the lowest rank is chosen. That happens in proportion to its weight, as in weighted rendezvous hashing. */
+    public double rankOfKind(String kind, int weight) {
+        double emphasis = EMPHASIS.get(random(-1, kind).nextInt(EMPHASIS.size()));
+        return -StrictMath.log(1 - random(position, kind).nextDouble()) / (weight * emphasis);
+    }
+
+    /** Among the actions of one kind, the one with the lowest rank is chosen. */
+    public long rankOfAction(String action) {
+        return random(position, action).nextLong();
+    }
+
+    private SplittableRandom random(int step, String name) {
+        return new SplittableRandom(new SplittableRandom(((long) walk << 32) + step).nextLong() + name.hashCode());
+    }
+}

@@ -1,0 +1,76 @@
+package quorumbook.labs.search;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Removes steps from a failing walk for as long as it still fails. This is delta debugging, with several candidates in each round. */
+public final class WalkShrinker {
+    private static final int CHUNKS = 8;
+
+    /** Runs candidates. */
+    public interface Runner {
+        /** Returns those that failed like the original, each with only the steps that happened. Returns none once the time is up. */
+        List<WalkPlan> failing(List<WalkPlan> candidates) throws Exception;
+    }
+
+    private WalkShrinker() {}
+
+    public static WalkPlan shrink(WalkPlan walk, Runner runner) throws Exception {
+        List<WalkPlan> failing = walk.steps().size() > 1 ? runner.failing(endings(walk)) : List.of();
+        if (failing.isEmpty()) {
+            return walk;
+        }
+        WalkPlan best = shortest(walk, failing);
+        int chunk = chunkOf(best);
+        while (best.steps().size() > 1 && (chunk > 0 || !failing.isEmpty())) {
+            failing = runner.failing(withoutEachChunk(best, Math.max(1, chunk)));
+            best = shortest(shortest(best, failing), runner.failing(intersections(failing)));
+            chunk = Math.min(chunk / 2, chunkOf(best));
+        }
+        return best;
+    }
+
+    private static int chunkOf(WalkPlan walk) {
+        return (walk.steps().size() + CHUNKS - 1) / CHUNKS;
+    }
+
+    /** The cause is usually near the end. The whole walk is among these: if even that passes, shrinking would only cost time. */
+    private static List<WalkPlan> endings(WalkPlan walk) {
+        int size = walk.steps().size();
+        return IntStream.iterate(size, kept -> kept > 1, kept -> kept / 2)
+                .mapToObj(kept -> without(walk, 0, size - kept))
+                .toList();
+    }
+
+    private static List<WalkPlan> withoutEachChunk(WalkPlan walk, int chunk) {
+        int size = walk.steps().size();
+        return IntStream.iterate(0, from -> from < size, from -> from + chunk)
+                .mapToObj(from -> without(walk, from, Math.min(size, from + chunk)))
+                .toList();
+    }
+
+    /** Chunks that can be removed one at a time can often be removed together. The shortest candidate comes first. */
+    private static List<WalkPlan> intersections(List<WalkPlan> failing) {
+        List<WalkPlan> common = new ArrayList<>();
+        for (WalkPlan each : failing) {
+            common.add(0, common.isEmpty() ? each : common.get(0).intersection(each));
+        }
+        return common.stream()
+                .filter(each -> !each.steps().isEmpty() && !failing.contains(each))
+                .distinct()
+                .toList();
+    }
+
+    private static WalkPlan without(WalkPlan walk, int from, int to) {
+        return walk.without(walk.steps().subList(from, to)::contains);
+    }
+
+    private static WalkPlan shortest(WalkPlan sofar, List<WalkPlan> others) {
+        return others.stream()
+                .filter(each -> each.steps().size() < sofar.steps().size())
+                .min(Comparator.comparingInt(each -> each.steps().size()))
+                .orElse(sofar);
+    }
+}

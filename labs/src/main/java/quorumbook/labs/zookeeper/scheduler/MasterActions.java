@@ -1,0 +1,133 @@
+package quorumbook.labs.zookeeper.scheduler;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.Walk;
+import quorumbook.labs.kit.WalkAction;
+import quorumbook.labs.kit.Worker;
+import quorumbook.labs.text.WorkerNames;
+
+/** What may happen to the masters in a random walk, and the rule that only one of them writes. */
+final class MasterActions {
+    private static final int NAMES = 9;
+    private static final int MAX_RUNNING = 3;
+
+    private final Case run;
+    private final Walk walk;
+    private final Masters masters;
+    private final Map<String, Worker> started = new TreeMap<>();
+    private final Set<Worker> removedByOperator = new HashSet<>();
+    private Map<Worker, Seen> lastSeen = Map.of();
+
+    /** @param isActive whether it has changed an assignment while it owned those election znodes */
+    private record Seen(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
+
+    private interface Condition {
+        boolean holdsFor(Worker master) throws Exception;
+    }
+
+    MasterActions(Case run, Walk walk, Masters masters) {
+        this.run = run;
+        this.walk = walk;
+        this.masters = masters;
+    }
+
+    void declare(Worker first, boolean withPauses) throws Exception {
+        started.put(first.name(), first);
+        lastSeen = Map.of(first, new Seen(masters.electionZnodes(first), 0, true));
+        for (int number = 1; number <= NAMES; number++) {
+            String name = WorkerNames.translatable("master " + number);
+            walk.action("{0} starts", () -> started.put(name, masters.launch(run.worker(name).prepare())), name)
+                    .when(() -> !started.containsKey(name) && masters.running().size() < MAX_RUNNING)
+                    .weight(4);
+            action("{0} crashes, and its session ends", name, this::isReplaceable, masters::crash)
+                    .weight(withPauses ? 1 : 3);
+            if (withPauses) {
+                declarePauses(name);
+            }
+        }
+    }
+
+    private void declarePauses(String name) {
+        action("{0} pauses", name, master -> isFirst(master) && !walk.isPaused(master), walk::pause);
+        action("{0} wakes", name, walk::isPaused, walk::resume).weight(2);
+        action("the session of {0} expires", name, this::isInElection, Worker::expireSessions);
+        action("an operator deletes the election znode of {0}", name, this::isFirst, master -> {
+                    removedByOperator.add(master);
+                    masters.removeFromElection(master);
+                })
+                .weight(2);
+    }
+
+    private WalkAction action(String description, String name, Condition condition, Exercise.Step<Worker> effect) {
+        return walk.action(
+                        description,
+                        () -> {
+                            expectOneWriter();
+                            effect.run(master(name));
+                        },
+                        name)
+                .when(() -> started.containsKey(name) && masters.isRunning(master(name)))
+                .when(() -> condition.holdsFor(master(name)));
+    }
+
+    private Worker master(String name) {
+        return Objects.requireNonNull(started.get(name));
+    }
+
+    private boolean isReplaceable(Worker master) {
+        return masters.running().stream().anyMatch(other -> !other.equals(master));
+    }
+
+    private boolean isInElection(Worker master) throws Exception {
+        return !masters.electionZnodes(master).isEmpty();
+    }
+
+    /** The lesson does not require a standby to notice that its znode was deleted. */
+    private boolean isFirst(Worker master) throws Exception {
+        return masters.election().stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
+    }
+
+    /** A paused master may be the elected one, and one whose znode was deleted need not have noticed that. */
+    boolean isWorkExpected() throws Exception {
+        boolean someoneCanWork = false;
+        for (Worker master : masters.running()) {
+            if (!walk.isPaused(master)) {
+                someoneCanWork |= !removedByOperator.contains(master) || isInElection(master);
+            } else if (isInElection(master)) {
+                return false;
+            }
+        }
+        return someoneCanWork;
+    }
+
+    /** Replies to different masters are recorded in no certain order, so this compares with what the previous call has seen. */
+    void expectOneWriter() throws Exception {
+        Map<Worker, Integer> requests = new HashMap<>();
+        masters.running().forEach(master -> requests.put(master, run.requests(master).size()));
+        List<Masters.ElectionZnode> election = masters.election();
+        Map<Worker, Seen> now = new HashMap<>();
+        requests.forEach((master, count) -> {
+            List<Masters.ElectionZnode> owned =
+                    election.stream().filter(znode -> znode.belongsTo(master)).toList();
+            boolean keptItsPlace = !owned.isEmpty() && owned.equals(before(master).owned());
+            if (keptItsPlace && before(master).isActive()) {
+                requests.forEach((other, end) -> masters.expectNoWrite(other, before(other).requests(), end, master));
+            }
+            boolean hasWorked = before(master).isActive() || masters.hasAssigned(master, before(master).requests(), count);
+            now.put(master, new Seen(owned, count, keptItsPlace && hasWorked));
+        });
+        lastSeen = now;
+    }
+
+    private Seen before(Worker master) {
+        return lastSeen.getOrDefault(master, new Seen(List.of(), 0, false));
+    }
+}
