@@ -159,6 +159,10 @@ public final class Case extends Trial {
         lookSinceDisturbance(patience, MAX_SETTLING, () -> isQuietFor(quiet), Boolean::booleanValue);
     }
 
+    boolean haveAllStoppedAtTheGate() {
+        return !injector.isRunning() && traffic.values().stream().allMatch(CaseTraffic::hasStoppedAtTheGate);
+    }
+
     boolean isQuietFor(Duration quiet) {
         return !(isScenarioThread() && injector.isRunning())
                 && traffic.values().stream()

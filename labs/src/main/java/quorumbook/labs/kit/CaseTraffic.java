@@ -37,6 +37,14 @@ final class CaseTraffic implements Interceptor {
         this.worker = worker;
     }
 
+    private void markActive() {
+        activeAt = System.nanoTime();
+    }
+
+    boolean hasStoppedAtTheGate() {
+        return gate.hasStopped(worker, () -> quietFor().compareTo(Case.QUIET) >= 0);
+    }
+
     void killed() {
         gate.killed(worker);
     }
@@ -48,8 +56,7 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public Optional<ReplyHandler> request(ClientRequest request) {
-        Runnable answered = gate.enter(worker);
-        activeAt = System.nanoTime();
+        Runnable answered = gate.enter(worker, this::markActive);
         reconnecting = false;
         Optional<Disturbance> planned =
                 injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST, Timing.BEFORE_REPLY));
@@ -77,8 +84,7 @@ final class CaseTraffic implements Interceptor {
 
     @Override
     public boolean requestWithoutReply(ClientRequest request) {
-        gate.enter(worker).run();
-        activeAt = System.nanoTime();
+        gate.enter(worker, this::markActive).run();
         reconnecting = false;
         boolean passes = injector.visit(worker, request, EnumSet.of(Timing.BEFORE_REQUEST))
                 .filter(planned -> disconnects(planned, request))
@@ -91,8 +97,7 @@ final class CaseTraffic implements Interceptor {
 
     void reported(Report report) {
         if (gate.countsReports(report.what())) {
-            gate.enter(worker).run();
-            activeAt = System.nanoTime();
+            gate.enter(worker, this::markActive).run();
         }
         ClientRequest point =
                 new ClientRequest("report " + report.what(), report.what(), report.value(), false, Set.of());

@@ -190,7 +190,7 @@ final class SearchRunner implements AutoCloseable {
         trial.bench().phase(Message.of("looking for a shorter case that fails, when {0}", search.phase));
         Plan shrunk = WalkReruns.shrink(
                 search, first, (task, cancelled) -> runShared(search, task.plan(), trial.reserveCaseNumbers(1), cancelled));
-        LOG.info("{} was shrunk to {}.", first.trace().plan(), shrunk);
+        LOG.info("The failing walk was shrunk to {}.", shrunk);
         CaseResult result = repeat(search, shrunk);
         if (result.failure().isPresent()) {
             endTrial(search, result, log, result.check());

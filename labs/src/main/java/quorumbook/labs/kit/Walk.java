@@ -1,5 +1,6 @@
 package quorumbook.labs.kit;
 
+import java.util.stream.IntStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,20 +54,38 @@ public final class Walk {
     public WalkAction action(String description, Trial.Action action, Object... arguments) {
         Sentence text = Sentence.of(description, arguments);
         String id = text.toString();
-        return add(new WalkAction(description, id, () -> {
-            if (named(id).orElseThrow().isShown) {
-                run.intervene(Event.Intervention.DISTURBANCE, text, action);
-            } else {
-                action.run();
-            }
-        }));
+        return add(new WalkAction(description, id, draws -> perform(id, text, action)));
+    }
+
+    /**
+     * Declares an action that happens to one of the subjects of that moment, such as the live workers. List them in a fixed order. In
+     * the description, {@code {0}} is the subject, or its name if it is a {@link Worker}.
+     */
+    public <T> WalkAction actionOnOneOf(String description, Callable<List<T>> subjects, Exercise.Step<T> action) {
+        return add(new WalkAction(description, description, draws -> {
+                    List<T> now = subjects.call();
+                    if (!now.isEmpty()) {
+                        T subject = draws.pick(now);
+                        Object name = subject instanceof Worker worker ? worker.name() : subject;
+                        perform(description, Sentence.of(description, name), () -> action.run(subject));
+                    }
+                }))
+                .when(() -> !subjects.call().isEmpty());
+    }
+
+    private void perform(String id, Sentence description, Trial.Action action) throws Exception {
+        if (named(id).orElseThrow().isShown) {
+            run.intervene(Event.Intervention.DISTURBANCE, description, action);
+        } else {
+            action.run();
+        }
     }
 
     /** Declares that the disturbance may happen, at the worker's next request to which it applies. */
     public WalkAction fault(Worker worker, Disturbance disturbance) {
         Sentence text = disturbance.effect.description();
         return add(new WalkAction(
-                        text.template(), worker.name() + ": " + text, () -> injector.arm(worker.name(), disturbance)))
+                        text.template(), worker.name() + ": " + text, draws -> injector.arm(worker.name(), disturbance)))
                 .when(() -> !injector.isArmed(worker.name()));
     }
 
@@ -82,12 +101,15 @@ public final class Walk {
         return Optional.ofNullable(actions.get(id));
     }
 
-    /** The most requests between two actions that do not wait for an idle program. The default is 8. */
-    public Walk spacing(int requests) {
-        if (requests < 1) {
+    /**
+     * The most requests of a worker between two actions that do not wait for an idle program. The default is 8. The walks use several
+     * values in turn: a small one tries the first requests of a reaction often, and a large one reaches the later ones.
+     */
+    public Walk spacing(int... requests) {
+        if (requests.length == 0 || IntStream.of(requests).anyMatch(each -> each < 1)) {
             throw new IllegalArgumentException("The spacing of a walk must be at least 1.");
         }
-        spacing = requests;
+        spacing = requests[plan.map(WalkPlan::number).orElse(0) % requests.length];
         return this;
     }
 
@@ -106,6 +128,11 @@ public final class Walk {
     /** For use in an action: holds the worker's next request until {@link #resume}, while the others continue. */
     public void pause(Worker worker) {
         gate.pause(worker.name());
+    }
+
+    /** For use in an action that starts a worker: waits for its first request, so that later steps do not depend on its speed. */
+    public void awaitRequest(Worker worker) throws InterruptedException {
+        run.bench().patience().holds(Case.MAX_SETTLING, () -> gate.isWaiting(worker.name()));
     }
 
     public void resume(Worker worker) {
@@ -171,7 +198,7 @@ public final class Walk {
         if (!action.needsIdle) {
             gate.allow(0);
         }
-        action.effect.run();
+        action.effect.run(new WalkDraws(plan.orElseThrow().number(), position));
     }
 
     private static Optional<WalkAction> firstPossible(List<WalkAction> candidates) throws Exception {
@@ -189,13 +216,8 @@ public final class Walk {
         long began = System.nanoTime();
         run.bench()
                 .patience()
-                .holds(Case.MAX_SETTLING, () -> gate.hasPermits() ? isQuietSince(began) && !hasWork.call() : areAnswered(began));
-        return !gate.hasPermits() && !injector.isRunning();
-    }
-
-    /** A request on a connection that the server has closed gets no reply. */
-    private boolean areAnswered(long began) {
-        return !injector.isRunning() && (!gate.awaitsAReply() || isQuietSince(began));
+                .holds(Case.MAX_SETTLING, () -> gate.hasReachedItsLimit() ? run.haveAllStoppedAtTheGate() : isQuietSince(began) && !hasWork.call());
+        return gate.hasReachedItsLimit() && !injector.isRunning();
     }
 
     private boolean isQuietSince(long nanos) {

@@ -1,18 +1,19 @@
 package quorumbook.labs.kit;
 
+import quorumbook.labs.search.WalkDraws;
 import java.util.concurrent.Callable;
 
 /** Something that may happen in a {@link Walk}. Actions with the same template are of one kind. */
 public final class WalkAction {
     final String kind;
     final String id;
-    final Trial.Action effect;
+    final Exercise.Step<WalkDraws> effect;
     Callable<Boolean> isPossible = () -> true;
     int weight = 1;
     boolean needsIdle;
     boolean isShown = true;
 
-    WalkAction(String kind, String id, Trial.Action effect) {
+    WalkAction(String kind, String id, Exercise.Step<WalkDraws> effect) {
         this.kind = kind;
         this.id = id;
         this.effect = effect;

@@ -1,5 +1,11 @@
 package quorumbook.labs.kit;
 
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -9,47 +15,65 @@ final class WalkGate {
     private final Set<String> paused = new HashSet<>();
     private final Set<String> killed = new HashSet<>();
     private final Set<String> reports = new HashSet<>();
-    private final Set<Object> unanswered = new HashSet<>();
+    private final List<String> waiting = new ArrayList<>();
+    private final Map<String, List<AtomicBoolean>> replies = new HashMap<>();
     private boolean open = true;
     private int permits;
 
+    /** Whether a request of the worker has arrived, and has not passed yet. */
+    synchronized boolean isWaiting(String worker) {
+        return waiting.contains(worker);
+    }
+
     /** Blocks until the request may go on. Run the result when the server has answered it. */
-    synchronized Runnable enter(String worker) {
+    synchronized Runnable enter(String worker, Runnable onRelease) {
+        waiting.add(worker);
         try {
-            while (!killed.contains(worker) && (paused.contains(worker) || (!open && permits == 0))) {
+            while (holds(worker)) {
                 wait();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return () -> {};
         }
-        if (open || killed.contains(worker)) {
-            return () -> {};
+        onRelease.run();
+        waiting.remove(worker);
+        AtomicBoolean answered = new AtomicBoolean();
+        if (!open && !killed.contains(worker)) {
+            repliesTo(worker).add(answered);
         }
-        Object request = new Object();
-        permits--;
-        unanswered.add(request);
-        return () -> answered(request);
+        return () -> answered.set(true);
     }
 
-    private synchronized void answered(Object request) {
-        unanswered.remove(request);
+    private boolean holds(String worker) {
+        return !killed.contains(worker) && (paused.contains(worker) || (!open && hasUsedItsPermits(worker)));
     }
 
-    /** Lets so many requests through, and holds the later ones. */
+    private List<AtomicBoolean> repliesTo(String worker) {
+        return replies.computeIfAbsent(worker, any -> new ArrayList<>());
+    }
+
+    private boolean hasUsedItsPermits(String worker) {
+        return repliesTo(worker).size() >= permits;
+    }
+
+    /** Lets so many requests of each worker through. With a common limit, the fastest worker would decide where the others stop. */
     synchronized void allow(int requests) {
         open = false;
         permits = requests;
-        unanswered.clear();
+        replies.clear();
         notifyAll();
     }
 
-    synchronized boolean hasPermits() {
-        return permits > 0;
+    synchronized boolean hasReachedItsLimit() {
+        return permits == 0 || replies.values().stream().anyMatch(each -> each.size() >= permits);
     }
 
-    synchronized boolean awaitsAReply() {
-        return !unanswered.isEmpty();
+    /** Whether the worker will get no further. A request on a connection that the server has closed gets no reply, so silence counts too. */
+    synchronized boolean hasStopped(String worker, BooleanSupplier isSilent) {
+        if (holds(worker)) {
+            return repliesTo(worker).stream().allMatch(AtomicBoolean::get) || isSilent.getAsBoolean();
+        }
+        return killed.contains(worker) || (!waiting.contains(worker) && isSilent.getAsBoolean());
     }
 
     /** What is left in its closed connections must not use up permits. */

@@ -35,6 +35,11 @@ public record WalkDraws(int walk, int position) {
         return random(position, action).nextLong();
     }
 
+    /** One of the things to which the chosen action can happen. */
+    public <T> T pick(List<T> subjects) {
+        return subjects.get((int) (random(position, "subject").nextDouble() * subjects.size()));
+    }
+
     private SplittableRandom random(int step, String name) {
         return new SplittableRandom(new SplittableRandom(((long) walk << 32) + step).nextLong() + name.hashCode());
     }

@@ -5,7 +5,7 @@ package quorumbook.labs.search;
  *
  * @param position its index in the walk as that was drawn
  * @param action the action's English description, which identifies it
- * @param requests how many requests the program gets through after the previous step, or {@link #IDLE}
+ * @param requests how many requests each worker gets through after the previous step, or {@link #IDLE}
  */
 public record WalkStep(int position, String action, int requests) {
     /** The step waits until the program has finished its work, and the invariants are checked before it. */

@@ -55,6 +55,21 @@ class ProgramChecksTest {
     }
 
     @Test
+    void aSearchThatWasAddedLaterCountsOnlyIfItHasBegun() {
+        Search absent = SELLS.holdsInWalks("anything happens", (run, walk) -> {});
+        Search failed = SELLS.holdsWhen("two clients buy", run -> {}).addedLater();
+
+        assertThat(outcomesAfterAFailedRace(List.of(SELLS), ALONE, absent)).containsExactly(Outcome.PASS);
+        assertThat(outcomesAfterAFailedRace(List.of(SELLS), ALONE, failed)).containsExactly(Outcome.FAIL);
+    }
+
+    @Test
+    void aClaimThatOnlyWalksProveDoesNotPassWithoutThem() {
+        assertThat(outcomesAfterAFailedRace(List.of(SELLS), SELLS.holdsInWalks("anything happens", (run, walk) -> {})))
+                .containsExactly(Outcome.SKIPPED);
+    }
+
+    @Test
     void refusesAClaimThatNothingProves() {
         assertRefused(List.of(SELLS, ONCE), List.of(ALONE), "Nothing proves the claim once");
     }

@@ -1,5 +1,6 @@
 package quorumbook.labs.real;
 
+import quorumbook.labs.kit.Walk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -210,6 +211,76 @@ class SearchIT {
 
         assertThat(outcomes(broken)).containsExactly(Outcome.FAIL, Outcome.SKIPPED);
         assertThat(learner.news).isEmpty();
+    }
+
+    @Test
+    void aFailingWalkIsShrunkAndIsTheSameForEverySeed() throws Exception {
+        InThisJvm.Work expectsOneRival = (zk, path, log) -> {
+            Stat stat = new Stat();
+            int seen = read(zk, path, stat);
+            try {
+                zk.setData(path, bytes(seen + 1), stat.getVersion());
+            } catch (KeeperException.BadVersionException changed) {
+                zk.setData(path, bytes(seen + 2), -1);
+            }
+        };
+        Report report = walk(expectsOneRival);
+
+        assertThat(failedCase(report)).startsWith("walk ").isEqualTo(failedCase(walk(expectsOneRival)));
+        assertThat(report.history().all(Event.Intervened.class))
+                .extracting(step -> step.what().toString())
+                .containsExactly("a increments", "a rival increments", "a rival increments");
+    }
+
+    @Test
+    void aRightProgramPassesTheUsualWalksAndTheKeptOnes() throws Exception {
+        Report report = walk((zk, path, log) -> increment(zk, path, Integer.MAX_VALUE));
+
+        assertThat(report.outcome()).isEqualTo(Outcome.PASS);
+        assertThat(cases(report))
+                .extracting(SearchedCase::id)
+                .containsExactly("s1", "walk 1", "walk 2", "walk 3", "walk 4", "walk 77");
+    }
+
+    private static Report walk(InThisJvm.Work program) throws Exception {
+        try (Attempt attempt = Attempt.begin(new Walking(), servers.cluster(), SEEDS.incrementAndGet())) {
+            attempt.bench().lend(new InThisJvm(program, attempt.bench().clock()));
+            return attempt.check();
+        }
+    }
+
+    private static final class Walking extends Exercise {
+        private static final Claim COUNTS = Claim.of("counts", "it counts").calling("increment(String path)");
+
+        Walking() {
+            super(named("zookeeper/counter")
+                    .given(draw -> draw.word("root", "/counter-"))
+                    .program(1, COUNTS)
+                    .searches(COUNTS.holdsInWalks(PHASE, Walking::world).budget(4).keep(77)));
+        }
+
+        private static void world(Case run, Walk walk) throws Exception {
+            String counter = counter(run);
+            AtomicInteger expected = new AtomicInteger();
+            AtomicBoolean isCalling = new AtomicBoolean();
+            Worker worker = run.worker("a").prepare();
+            walk.action("a increments", () -> {
+                        isCalling.set(true);
+                        expected.incrementAndGet();
+                        walk.awaitRequest(worker.start(Call.of("increment", counter)));
+                    })
+                    .when(() -> !isCalling.get());
+            walk.action("a rival increments", () -> {
+                expected.incrementAndGet();
+                increment(run.bench().zooKeeper(), counter, Integer.MAX_VALUE);
+            });
+            walk.spacing(1).busyWhile(() -> worker.end().isEmpty()).run(20, () -> {
+                if (isCalling.getAndSet(false)) {
+                    worker.awaitReturn();
+                }
+                expectCount(run, counter, expected.get());
+            });
+        }
     }
 
     private static List<Outcome> outcomes(Report report) {

@@ -11,6 +11,8 @@ class ProveCliTest extends Listening {
             prove tree --record --replay | give --record or --replay, not both
             prove tree --approve         | give --approve with --replay or --record
             prove tree --jobs 0          | --jobs takes a number from 1 on
+            prove tree --walks 0         | --walks takes a number from 1 to
+            prove tree --walks 9 --record | give --walks without --record and --replay
             prove tere                   | There is no exercise
             """)
     void refusesWrongUsageBeforeAnyServerStarts(String line, String message) {

@@ -1,5 +1,7 @@
 package quorumbook.repl.ide;
 
+import quorumbook.labs.search.WalkStep;
+import quorumbook.labs.search.WalkPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -36,6 +38,15 @@ class FailedCaseCacheTest {
 
         cache("lock").write(Optional.empty());
         assertThat(cache("lock").read()).isEmpty();
+    }
+
+    @Test
+    void aShrunkWalkKeepsItsSteps() {
+        Plan shrunk = Plan.of(new WalkPlan(7, List.of(new WalkStep(12, "worker {0} dies", 2))));
+        FailedCase walk = new FailedCase("events happen in a random order", shrunk, "threw");
+        cache("lock").write(Optional.of(walk));
+
+        assertThat(cache("lock").read()).contains(walk);
     }
 
     @ParameterizedTest

@@ -43,11 +43,6 @@ final class AssignScenarios extends SchedulerScenario {
         expectCommands();
     }
 
-    void masterComesLast() throws Exception {
-        startWithBusyWorker();
-        expectCommands();
-    }
-
     void nothingChanges() throws Exception {
         startWithBusyWorker();
         Polling.expectNone(run, first);

@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,13 +17,11 @@ import quorumbook.labs.text.WorkerNames;
 
 /** What may happen to the masters in a random walk, and the rule that only one of them writes. */
 final class MasterActions {
-    private static final int NAMES = 9;
     private static final int MAX_RUNNING = 3;
 
     private final Case run;
     private final Walk walk;
     private final Masters masters;
-    private final Map<String, Worker> started = new TreeMap<>();
     private final Set<Worker> removedByOperator = new HashSet<>();
     private Map<Worker, Seen> lastSeen = Map.of();
 
@@ -40,50 +39,50 @@ final class MasterActions {
     }
 
     void declare(Worker first, boolean withPauses) throws Exception {
-        started.put(first.name(), first);
         lastSeen = Map.of(first, new Seen(masters.electionZnodes(first), 0, true));
-        for (int number = 1; number <= NAMES; number++) {
-            String name = WorkerNames.translatable("master " + number);
-            walk.action("{0} starts", () -> started.put(name, masters.launch(run.worker(name).prepare())), name)
-                    .when(() -> !started.containsKey(name) && masters.running().size() < MAX_RUNNING)
-                    .weight(4);
-            action("{0} crashes, and its session ends", name, this::isReplaceable, masters::crash)
-                    .weight(withPauses ? 1 : 3);
-            if (withPauses) {
-                declarePauses(name);
-            }
+        walk.actionOnOneOf("{0} starts", () -> List.of(masters.nextName()), name -> start(masters.add()))
+                .when(() -> masters.running().size() < MAX_RUNNING)
+                .weight(4);
+        action("{0} crashes, and its session ends", this::isFirst, masters::crash)
+                .when(() -> masters.running().size() > 1)
+                .weight(withPauses ? 1 : 3);
+        action("{0} crashes as a standby, and its session ends", master -> !isFirst(master), masters::crash)
+                .when(() -> masters.running().size() == MAX_RUNNING);
+        if (withPauses) {
+            declarePauses();
         }
     }
 
-    private void declarePauses(String name) {
-        action("{0} pauses", name, master -> isFirst(master) && !walk.isPaused(master), walk::pause);
-        action("{0} wakes", name, walk::isPaused, walk::resume).weight(2);
-        action("the session of {0} expires", name, this::isInElection, Worker::expireSessions);
-        action("an operator deletes the election znode of {0}", name, this::isFirst, master -> {
+    void start(Worker master) throws Exception {
+        walk.awaitRequest(masters.launch(master));
+    }
+
+    private void declarePauses() {
+        action("{0} pauses", master -> isFirst(master) && !walk.isPaused(master), walk::pause).weight(2);
+        action("{0} wakes", walk::isPaused, walk::resume).weight(2);
+        action("the session of {0} expires", this::isInElection, Worker::expireSessions).weight(2);
+        action("an operator deletes the election znode of {0}", this::isFirst, master -> {
                     removedByOperator.add(master);
                     masters.removeFromElection(master);
                 })
-                .weight(2);
+                .weight(3);
     }
 
-    private WalkAction action(String description, String name, Condition condition, Exercise.Step<Worker> effect) {
-        return walk.action(
-                        description,
-                        () -> {
-                            expectOneWriter();
-                            effect.run(master(name));
-                        },
-                        name)
-                .when(() -> started.containsKey(name) && masters.isRunning(master(name)))
-                .when(() -> condition.holdsFor(master(name)));
+    private WalkAction action(String description, Condition condition, Exercise.Step<Worker> effect) {
+        return walk.actionOnOneOf(description, () -> running(condition), master -> {
+            expectOneWriter();
+            effect.run(master);
+        });
     }
 
-    private Worker master(String name) {
-        return Objects.requireNonNull(started.get(name));
-    }
-
-    private boolean isReplaceable(Worker master) {
-        return masters.running().stream().anyMatch(other -> !other.equals(master));
+    private List<Worker> running(Condition condition) throws Exception {
+        List<Worker> matching = new ArrayList<>();
+        for (Worker master : masters.running()) {
+            if (condition.holdsFor(master)) {
+                matching.add(master);
+            }
+        }
+        return matching;
     }
 
     private boolean isInElection(Worker master) throws Exception {

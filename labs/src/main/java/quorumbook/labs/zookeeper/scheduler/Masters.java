@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import quorumbook.labs.text.WorkerNames;
 import quorumbook.labs.kit.Znodes;
 import java.util.Comparator;
 import java.time.Duration;
@@ -45,7 +46,13 @@ final class Masters {
 
     /** One more copy, which is not started yet. */
     Worker add() throws Exception {
-        return run.worker("master " + ++count).prepare();
+        String name = nextName();
+        count++;
+        return run.worker(name).prepare();
+    }
+
+    String nextName() {
+        return WorkerNames.translatable("master " + (count + 1));
     }
 
     Worker launch(Worker master) throws Exception {

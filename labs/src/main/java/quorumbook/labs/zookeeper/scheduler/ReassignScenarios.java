@@ -47,17 +47,6 @@ final class ReassignScenarios extends SchedulerScenario {
         end();
     }
 
-    void movedTaskFinishes() throws Exception {
-        run.disturb(
-                first,
-                Disturbance.change(
-                                "worker {0} finishes its oldest task, if it has one", () -> jobs.finishTask("w2"), "w2")
-                        .on(RequestKind.CREATE));
-        finish("w1");
-        then(() -> die("w1"));
-        end();
-    }
-
     private Disturbance replacement(String old, String next) {
         return Disturbance.change(
                 "worker {0} dies, and worker {1} joins",

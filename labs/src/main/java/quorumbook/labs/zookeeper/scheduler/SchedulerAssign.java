@@ -24,8 +24,7 @@ public final class SchedulerAssign extends Exercise {
                                 .budget(18),
                         EARLY.holdsWhen(
                                         "the tasks are there first",
-                                        run -> new AssignScenarios(run).tasksComeFirst(),
-                                        run -> new AssignScenarios(run).masterComesLast())
+                                        run -> new AssignScenarios(run).tasksComeFirst())
                                 .budget(15),
                         Stages.silence(NO_POLLING),
 SchedulerWalk.proving(ASSIGNED, SchedulerWalk.Stage.ASSIGN)));

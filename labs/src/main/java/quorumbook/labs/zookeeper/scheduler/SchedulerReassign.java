@@ -25,8 +25,7 @@ public final class SchedulerReassign extends Exercise {
                                 .budget(33),
                         FINISHED.holdsWhen(
                                 "workers finish tasks",
-                                run -> new ReassignScenarios(run).tasksFinish(),
-                                run -> new ReassignScenarios(run).movedTaskFinishes()),
+                                run -> new ReassignScenarios(run).tasksFinish()),
                         Stages.repeatFirst(1, EARLIER),
                         Stages.silence(EARLIER),
 SchedulerWalk.proving(MOVED, SchedulerWalk.Stage.REASSIGN)));

@@ -25,9 +25,8 @@ public final class SchedulerTakeOver extends Exercise {
                                 .holdsWhen(
                                         "the active master crashes",
                                         run -> new TakeOverScenarios(run).crashAtWork(),
-                                        run -> new TakeOverScenarios(run).crashWhileStandbyJoins(),
-                                        run -> new TakeOverScenarios(run).crashDuringTakeOver())
-                                .budget(45),
+                                        run -> new TakeOverScenarios(run).crashWhileStandbyJoins())
+                                .budget(33),
                         Stages.repeatFirst(2, EARLIER),
                         Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
 SchedulerWalk.proving(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)));

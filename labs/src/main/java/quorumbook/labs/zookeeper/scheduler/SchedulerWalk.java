@@ -1,5 +1,7 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.HashSet;
 import java.util.Set;
 import quorumbook.labs.kit.Case;
@@ -18,14 +20,13 @@ final class SchedulerWalk extends SchedulerScenario {
     }
 
     private static final int STEPS = 50;
-    private static final int WORKER_NAMES = 9;
     private static final int MAX_LIVE_WORKERS = 4;
 
     private final Walk walk;
     private final Stage stage;
     private final MasterActions masterActions;
-    private final Set<String> usedNames = new HashSet<>();
-    private final Set<String> alive = new HashSet<>();
+    private final List<String> alive = new ArrayList<>();
+    private int joined;
 
     private SchedulerWalk(Case run, Walk walk, Stage stage) throws Exception {
         super(run);
@@ -42,11 +43,9 @@ final class SchedulerWalk extends SchedulerScenario {
 
     private void play() throws Exception {
         walk.action("a client submits a task", jobs::submit).weight(3);
-        for (int number = 1; number <= WORKER_NAMES; number++) {
-            declareWorker("w" + number);
-        }
+        declareWorkers();
         if (stage == Stage.ASSIGN || stage == Stage.REASSIGN) {
-            walk.action("{0} starts", () -> masters.launch(first), first.name())
+            walk.action("{0} starts", () -> masterActions.start(first), first.name())
                     .when(() -> !masters.isRunning(first))
                     .weight(4);
         } else {
@@ -54,27 +53,32 @@ final class SchedulerWalk extends SchedulerScenario {
             then(() -> masters.start(first));
             masterActions.declare(first, stage == Stage.FENCING);
         }
-        walk.busyWhile(() -> !tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected())
+        walk.spacing(1, 2, 1, 4, 1, 10).busyWhile(() -> !tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected())
                 .run(STEPS, this::expectInvariants);
     }
 
     private void populate() throws Exception {
         for (int number = 1; number <= 3; number++) {
-            addWorker("w" + number);
+            addWorker(nextName());
             jobs.submit();
         }
     }
 
-    private void declareWorker(String name) {
-        walk.action("worker {0} joins", () -> addWorker(name), name)
-                .when(() -> !usedNames.contains(name) && alive.size() < MAX_LIVE_WORKERS)
-                .weight(3);
-        walk.action("worker {0} dies", () -> killWorker(name), name)
-                .when(() -> alive.contains(name) && (alive.size() > 1 || usedNames.size() < WORKER_NAMES))
-                .when(() -> stage != Stage.ASSIGN || !masters.isRunning(first))
+    private List<String> busyWorkers() throws InterruptedException {
+        tracker.catchUp();
+        return alive.stream().filter(tracker::isBusy).toList();
+    }
+
+    private void declareWorkers() {
+        walk.actionOnOneOf("worker {0} joins", () -> List.of(nextName()), this::addWorker)
+                .when(() -> alive.size() < MAX_LIVE_WORKERS)
+                .weight(4);
+        walk.actionOnOneOf("worker {0} dies", () -> alive, this::killWorker)
+                .when(() -> stage != Stage.ASSIGN || !masters.isRunning(first));
+        walk.actionOnOneOf("worker {0} dies while it runs a task", this::busyWorkers, this::killWorker)
+                .when(() -> stage != Stage.ASSIGN)
                 .weight(2);
-        WalkAction finish = walk.action("worker {0} finishes its oldest task", () -> jobs.finishTask(name), name)
-                .when(() -> alive.contains(name) && !jobs.children(Jobs.ASSIGN, name).isEmpty())
+        WalkAction finish = walk.actionOnOneOf("worker {0} finishes its oldest task", this::busyWorkers, jobs::finishTask)
                 .weight(2);
         if (stage == Stage.ASSIGN) {
             // Only the second lesson teaches the race with a task that finishes.
@@ -82,9 +86,14 @@ final class SchedulerWalk extends SchedulerScenario {
         }
     }
 
+    private String nextName() {
+        return "w" + (joined + 1);
+    }
+
     private void addWorker(String name) throws Exception {
-        usedNames.add(name);
+        joined++;
         alive.add(name);
+        tracker.mayGoUnnoticed(name);
         jobs.addWorker(name);
     }
 
@@ -99,6 +108,7 @@ final class SchedulerWalk extends SchedulerScenario {
             run.settle();
         } while (!tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected());
         masterActions.expectOneWriter();
+        alive.forEach(tracker::mustBeNoticed);
         if (stage != Stage.ASSIGN && !alive.isEmpty() && masterActions.isWorkExpected()) {
             expectRecovered();
         } else {

@@ -60,14 +60,13 @@ final class Stages {
     /** A killed or paused master must keep its session until the lab ends it, whichever timeout it asked for. */
     private static final ServerSettings SETTINGS = ServerSettings.DEFAULT.with("minSessionTimeout", "10000");
 
-    /** For each stage, the scenarios that later stages repeat. */
+    /** For each stage, the scenarios that later stages repeat. The walks cover the others. */
     private static final List<List<Search.Scenario>> REPEATED = List.of(
-            List.of(run -> new AssignScenarios(run).tasksArrive(), run -> new AssignScenarios(run).tasksComeFirst()),
+            List.of(run -> new AssignScenarios(run).tasksComeFirst()),
             List.of(
-                    run -> new ReassignScenarios(run).workerDies(),
                     run -> new ReassignScenarios(run).lastWorkerDies(),
                     run -> new ReassignScenarios(run).tasksFinish()),
-            List.of(run -> new TakeOverScenarios(run).standbyWaits(), run -> new TakeOverScenarios(run).crashAtWork()));
+            List.of(run -> new TakeOverScenarios(run).standbyWaits()));
 
     private Stages() {}
 

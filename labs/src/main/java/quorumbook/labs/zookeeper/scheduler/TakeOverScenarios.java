@@ -44,13 +44,13 @@ final class TakeOverScenarios extends SchedulerScenario {
         then(() -> masters.start(second));
         run.disturb(
                 first,
-                crashAfterWrite(first),
+                crashAfterWrite(),
                 crashAfterCreate(() -> join("w0")),
                 crashAfterCreate(() -> finish("w2")));
         then(() -> die("w1"));
         then(() -> join("w3"));
         then(this::submit);
-        expectSuccession(first, second);
+        expectSuccession();
     }
 
     void crashWhileStandbyJoins() throws Exception {
@@ -58,22 +58,7 @@ final class TakeOverScenarios extends SchedulerScenario {
                 second,
                 Disturbance.change("{0} crashes, and its session ends", () -> masters.crash(first), first.name()));
         then(() -> masters.start(second));
-        expectSuccession(first, second);
-    }
-
-    void crashDuringTakeOver() throws Exception {
-        Worker third = masters.add();
-        then(() -> masters.start(second));
-        run.disturb(second, crashAfterWrite(second));
-        masters.kill(first);
-        finish("w1");
-        die("w1");
-        submit();
-        first.expireSessions();
-        // The third master starts only now, because an election need not prefer the standby that has waited longer.
-        awaitAssigned(() -> !masters.isRunning(second));
-        then(() -> masters.start(third));
-        expectSuccession(second, third);
+        expectSuccession();
     }
 
     void nothingChanges() throws Exception {
@@ -81,9 +66,9 @@ final class TakeOverScenarios extends SchedulerScenario {
     }
 
     /** A crash at a read leaves the same znodes as one after the write before it. */
-    private Disturbance crashAfterWrite(Worker master) {
+    private Disturbance crashAfterWrite() {
         return Disturbance.disconnection(
-                        "{0} crashes, and its session ends", () -> masters.crash(master), master.name())
+                        "{0} crashes, and its session ends", () -> masters.crash(first), first.name())
                 .on(RequestKind.WRITE);
     }
 
@@ -100,14 +85,14 @@ final class TakeOverScenarios extends SchedulerScenario {
                 .on(RequestKind.CREATE);
     }
 
-    private void expectSuccession(Worker old, Worker successor) throws Exception {
+    private void expectSuccession() throws Exception {
         then(run::stopDisturbing);
-        if (masters.isRunning(old)) {
-            then(() -> masters.crash(old));
+        if (masters.isRunning(first)) {
+            then(() -> masters.crash(first));
         }
         expectRecovered();
         then(this::submit);
-        masters.expectInElection(successor);
+        masters.expectInElection(second);
         join("w4");
         then(() -> die("w2"));
         expectRecovered();

@@ -34,6 +34,7 @@ final class TaskTracker {
     private final Set<String> unfinished = new TreeSet<>();
     private final Set<String> liveWorkers = new HashSet<>();
     private final Set<String> folders = new TreeSet<>();
+    private final Set<String> unnoticed = new HashSet<>();
     private final Map<String, String> lastWorkers = new HashMap<>();
 
     private TaskTracker(Case run, Jobs jobs) throws InterruptedException {
@@ -73,11 +74,24 @@ final class TaskTracker {
     }
 
     synchronized List<String> foldersOfDeadWorkers() {
-        return folders.stream().filter(worker -> !liveWorkers.contains(worker)).toList();
+        return folders.stream().filter(worker -> !liveWorkers.contains(worker) && !unnoticed.contains(worker)).toList();
+    }
+
+    /** A worker that joins and dies between two requests is in none of the master's lists, so the lesson lets its folder stay. */
+    synchronized void mayGoUnnoticed(String worker) {
+        unnoticed.add(worker);
+    }
+
+    synchronized void mustBeNoticed(String worker) {
+        unnoticed.remove(worker);
     }
 
     synchronized Optional<String> workerOf(String task) {
         return Optional.ofNullable(lastWorkers.get(task)).filter(liveWorkers::contains);
+    }
+
+    synchronized boolean isBusy(String worker) {
+        return unfinished.stream().anyMatch(task -> worker.equals(lastWorkers.get(task)));
     }
 
     boolean sawViolation() {
@@ -148,6 +162,7 @@ final class TaskTracker {
     }
 
     private void assigned(String task, String worker) {
+        mustBeNoticed(worker);
         String earlier = lastWorkers.put(task, worker);
         // The example of a failure keeps the requests whose path the message has.
         String path = jobs.path(Jobs.ASSIGN, worker, task);
