@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -106,25 +105,6 @@ class CourseIT {
     }
 
     private String run(int expectedExitCode, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Dfile.encoding=UTF-8",
-                "-Dquorumbook.home=" + Answers.HOME,
-                "-cp",
-                System.getProperty("java.class.path"),
-                quorumbook.repl.Main.class.getName()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("QUORUMBOOK_RUNTIME", "processes");
-        Process process = builder.start();
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            assertThat(process.waitFor()).as(output).isEqualTo(expectedExitCode);
-            return output;
-        } finally {
-            process.destroy();
-        }
+        return CommandProcess.run(folder, expectedExitCode, arguments);
     }
 }

@@ -87,6 +87,9 @@ final class CheckCli implements Callable<Integer> {
     @Mixin
     private final RuntimeOption runtime = new RuntimeOption();
 
+    @Mixin
+    private final ClassPathOption classPath = new ClassPathOption();
+
     @Override
     public Integer call() throws Exception {
         Book book = Quorumbook.book(spec);
@@ -98,6 +101,7 @@ final class CheckCli implements Callable<Integer> {
     private int check(Book book) throws Exception {
         Places folders = Places.ofThisUser();
         LessonId id = Exercises.named(exercise, book, spec);
+        classPath.apply(spec);
         SubmissionText submission = submission();
         Screen screen = PlainScreen.ofStandardStreams();
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));

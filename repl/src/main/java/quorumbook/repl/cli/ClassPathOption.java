@@ -17,7 +17,7 @@ final class ClassPathOption {
     @Option(
             names = NAME,
             paramLabel = "PATH",
-            description = "Your own jars for the prompt, as for java: a.jar${sys:path.separator}b.jar or 'lib/*'.")
+            description = "Your own jars, as for java: a.jar${sys:path.separator}b.jar or 'lib/*'.")
     private List<String> paths = new ArrayList<>();
 
     /** Takes the option from before and after the sub-command. */

@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.snippet.LearnerSettings;
 
-/** The jars and class folders of {@code --class-path}. They are set once, before the prompt opens. Graders never have them. */
+/** The jars and class folders of {@code --class-path}. They are set once, at the start. Graders never have them. */
 public final class OwnLibraries {
     private static volatile Map<Path, Set<String>> packages = Map.of();
 

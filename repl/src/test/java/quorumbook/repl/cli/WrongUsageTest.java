@@ -80,6 +80,16 @@ class WrongUsageTest extends Listening {
     }
 
     @Test
+    void aMissingLibraryIsWrongUsageBeforeAndAfterCheck() {
+        String[][] commands = {{"check", "--class-path", "none.jar"}, {"--class-path", "none.jar", "check"}};
+        for (String[] command : commands) {
+            said.reset();
+            assertThat(run(command, "lock", "my.jsh")).isEqualTo(USAGE);
+            assertThat(said()).contains("--class-path names none.jar, which is not a readable jar");
+        }
+    }
+
+    @Test
     void aSubmissionThatGradeWouldRefuseForItsSizeIsRefusedByCheck(@TempDir Path folder) throws IOException {
         Path large = Files.writeString(folder.resolve("large.jsh"), "\n".repeat(SavedText.LARGEST_SUBMISSION + 1));
 

@@ -1,0 +1,38 @@
+package quorumbook.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs the command line in a JVM of its own, with servers as processes. */
+final class CommandProcess {
+    private CommandProcess() {}
+
+    /** Returns both output streams. */
+    static String run(Path folder, int expectedExitCode, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dfile.encoding=UTF-8",
+                "-Dquorumbook.home=" + Answers.HOME,
+                "-cp",
+                System.getProperty("java.class.path"),
+                quorumbook.repl.Main.class.getName()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("QUORUMBOOK_RUNTIME", "processes");
+        Process process = builder.start();
+        try {
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertThat(process.waitFor()).as(output).isEqualTo(expectedExitCode);
+            return output;
+        } finally {
+            process.destroy();
+        }
+    }
+}
