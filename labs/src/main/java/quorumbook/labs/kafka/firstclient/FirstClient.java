@@ -29,7 +29,10 @@ public final class FirstClient extends Exercise {
                         SENT.holdsWhen("records are sent", SendAllScenarios::twice),
                         WAITS.holdsWhen("the network is slow", SendAllScenarios::slowly)
                                 .budget(6),
-                        ALL_READ.holdsWhen("the topic was filled earlier", ReadAllScenarios::manyRecords)
+                        ALL_READ.holdsWhen(
+                                        "the topic was filled earlier",
+                                        ReadAllScenarios::manyRecords,
+                                        ReadAllScenarios::equalValues)
                                 .startedEarly(),
                         ALL_READ.holdsWhen("joining the group is slow", ReadAllScenarios::afterASlowJoin)
                                 .startedEarly())
@@ -38,6 +41,9 @@ public final class FirstClient extends Exercise {
                         "When sendAll returned, the topic did not have exactly the given records.")
                 .onFailure(
                         "readAll returns the {0} values from {1} to {2}, each once",
-                        "readAll did not return each of the topic's values exactly once."));
+                        "readAll did not return each of the topic's values exactly once.")
+                .onFailure(
+                        "readAll returns {0} values, of which two are equal",
+                        "Two records had the same value, and readAll did not return one value for each record."));
     }
 }

@@ -28,9 +28,13 @@ final class ReadAllScenarios {
     private final Worker consumer;
 
     private ReadAllScenarios(Case run, int count) throws Exception {
+        this(run, values("order" + run.random().nextInt(1000), count));
+    }
+
+    private ReadAllScenarios(Case run, List<String> expected) throws Exception {
         this.run = run;
         this.topic = Topics.fresh(run, "filled", 1);
-        this.expected = values("order" + run.random().nextInt(1000), count);
+        this.expected = expected;
         Topics.append(run.bench(), topic, 1, expected, value -> "customer");
         this.consumer = run.worker("consumer").prepare();
     }
@@ -39,6 +43,19 @@ final class ReadAllScenarios {
         ReadAllScenarios reading = new ReadAllScenarios(run, MANY);
         reading.start();
         reading.expectAllValues();
+    }
+
+    static void equalValues(Case run) throws Exception {
+        ReadAllScenarios reading = new ReadAllScenarios(run, List.of("coffee", "tea", "tea"));
+        reading.start();
+        int returned = sortedWithoutLate(reading.awaitValues()).size();
+        // A failure that named the values would mark the commit as its cause.
+        run.expect(
+                returned == reading.expected.size(),
+                "readAll returns {0} values, of which two are equal",
+                "it returned {1} of them",
+                reading.expected.size(),
+                returned);
     }
 
     static void afterASlowJoin(Case run) throws Exception {
@@ -77,7 +94,7 @@ final class ReadAllScenarios {
         return consumer.end().isPresent();
     }
 
-    private void expectAllValues() throws Exception {
+    private List<String> awaitValues() throws Exception {
         run.bench().patience().quiet(LATE_AFTER, this::hasEnded);
         if (!hasEnded()) {
             // A consumer that began at the end would wait for ever. With these it returns, and shows where it began.
@@ -85,13 +102,21 @@ final class ReadAllScenarios {
                     "readAll is still running, so the lab writes more records",
                     () -> Topics.append(run.bench(), topic, 1, values(LATE_STEM, expected.size())));
         }
-        List<String> values = Stream.of(consumer.awaitReturn().split(" "))
+        return Stream.of(consumer.awaitReturn().split(" "))
                 .filter(value -> !value.isEmpty())
                 .toList();
-        List<String> old = values.stream()
+    }
+
+    private static List<String> sortedWithoutLate(List<String> values) {
+        return values.stream()
                 .filter(value -> !value.startsWith(LATE_STEM))
                 .sorted()
                 .toList();
+    }
+
+    private void expectAllValues() throws Exception {
+        List<String> values = awaitValues();
+        List<String> old = sortedWithoutLate(values);
         run.expect(
                 old.equals(expected),
                 "readAll returns the {0} values from {1} to {2}, each once",
