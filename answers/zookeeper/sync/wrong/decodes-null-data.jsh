@@ -1,0 +1,12 @@
+// caught by: read-works
+// Throws NullPointerException if the znode has no data.
+// Published: https://github.com/apache/skywalking/pull/7611
+String readLatest(String path) throws Exception {
+    zk.sync(path);
+    try {
+        byte[] data = zk.getData(path, false, null);
+        return new String(data, StandardCharsets.UTF_8);
+    } catch (KeeperException.NoNodeException e) {
+        return null;
+    }
+}
