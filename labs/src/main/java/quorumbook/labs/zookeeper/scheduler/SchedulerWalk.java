@@ -108,7 +108,9 @@ final class SchedulerWalk extends SchedulerScenario {
             run.settle();
         } while (!tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected());
         masterActions.expectOneWriter();
-        alive.forEach(tracker::mustBeNoticed);
+        if (masterActions.isWorkExpected()) {
+            tracker.mastersAreIdle();
+        }
         if (stage != Stage.ASSIGN && !alive.isEmpty() && masterActions.isWorkExpected()) {
             expectRecovered();
         } else {

@@ -35,6 +35,7 @@ final class TaskTracker {
     private final Set<String> liveWorkers = new HashSet<>();
     private final Set<String> folders = new TreeSet<>();
     private final Set<String> unnoticed = new HashSet<>();
+    private final Set<String> noticedAtNextChange = new HashSet<>();
     private final Map<String, String> lastWorkers = new HashMap<>();
 
     private TaskTracker(Case run, Jobs jobs) throws InterruptedException {
@@ -77,13 +78,14 @@ final class TaskTracker {
         return folders.stream().filter(worker -> !liveWorkers.contains(worker) && !unnoticed.contains(worker)).toList();
     }
 
-    /** A worker that joins and dies between two requests is in none of the master's lists, so the lesson lets its folder stay. */
+    /** A worker that joins and dies between two requests may be in none of the master's lists. Its folder may stay for now. */
     synchronized void mayGoUnnoticed(String worker) {
         unnoticed.add(worker);
     }
 
-    synchronized void mustBeNoticed(String worker) {
-        unnoticed.remove(worker);
+    /** The next change of the workers makes a master look again, and it must then find all folders that exist now. */
+    synchronized void mastersAreIdle() {
+        noticedAtNextChange.addAll(unnoticed);
     }
 
     synchronized Optional<String> workerOf(String task) {
@@ -129,6 +131,7 @@ final class TaskTracker {
             }
             case Jobs.WORKERS -> {
                 expectFromLab(jobs.caused(event), names);
+                unnoticed.removeAll(noticedAtNextChange);
                 update(liveWorkers, names.get(1), event);
             }
             case Jobs.DONE -> expectFromLab(jobs.caused(event), names);
@@ -162,7 +165,7 @@ final class TaskTracker {
     }
 
     private void assigned(String task, String worker) {
-        mustBeNoticed(worker);
+        unnoticed.remove(worker);
         String earlier = lastWorkers.put(task, worker);
         // The example of a failure keeps the requests whose path the message has.
         String path = jobs.path(Jobs.ASSIGN, worker, task);
