@@ -1,5 +1,6 @@
 package quorumbook.labs.search;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,11 +19,11 @@ public final class WalkShrinker {
     private WalkShrinker() {}
 
     public static WalkPlan shrink(WalkPlan walk, Runner runner) throws Exception {
-        List<WalkPlan> failing = walk.steps().size() > 1 ? runner.failing(endings(walk)) : List.of();
+        List<WalkPlan> failing = walk.steps().size() > 1 ? runner.failing(Stream.concat(endings(walk), withoutFrequentActions(walk)).toList()) : List.of();
         if (failing.isEmpty()) {
             return walk;
         }
-        WalkPlan best = shortest(walk, failing);
+        WalkPlan best = shortest(shortest(walk, failing), runner.failing(intersections(failing)));
         int chunk = chunkOf(best);
         while (best.steps().size() > 1 && (chunk > 0 || !failing.isEmpty())) {
             failing = runner.failing(withoutEachChunk(best, Math.max(1, chunk)));
@@ -37,11 +38,21 @@ public final class WalkShrinker {
     }
 
     /** The cause is usually near the end. The whole walk is among these: if even that passes, shrinking would only cost time. */
-    private static List<WalkPlan> endings(WalkPlan walk) {
+    private static Stream<WalkPlan> endings(WalkPlan walk) {
         int size = walk.steps().size();
         return IntStream.iterate(size, kept -> kept > 1, kept -> kept / 2)
-                .mapToObj(kept -> without(walk, 0, size - kept))
-                .toList();
+.limit(CHUNKS / 2)
+                .mapToObj(kept -> without(walk, 0, size - kept));
+    }
+
+    private static Stream<WalkPlan> withoutFrequentActions(WalkPlan walk) {
+        return walk.steps().stream()
+                .map(WalkStep::action)
+                .distinct()
+                .map(action -> walk.without(step -> step.action().equals(action)))
+                .filter(each -> !each.steps().isEmpty())
+                .sorted(Comparator.comparingInt(each -> each.steps().size()))
+                .limit(CHUNKS / 2);
     }
 
     private static List<WalkPlan> withoutEachChunk(WalkPlan walk, int chunk) {

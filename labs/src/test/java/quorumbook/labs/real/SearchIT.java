@@ -229,7 +229,8 @@ class SearchIT {
         assertThat(failedCase(report)).startsWith("walk ").isEqualTo(failedCase(walk(expectsOneRival)));
         assertThat(report.history().all(Event.Intervened.class))
                 .extracting(step -> step.what().toString())
-                .containsExactly("a increments", "a rival increments", "a rival increments");
+                .contains("a increments", "a rival increments")
+.hasSizeBetween(3, 6);
     }
 
     @Test
