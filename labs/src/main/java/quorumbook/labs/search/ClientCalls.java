@@ -50,7 +50,11 @@ final class ClientCalls {
     boolean isAutomatic(Event.Requested request) {
         return request.operation().equals("commit")
                 && candidates(request).isEmpty()
-                && settings(request.worker(), "enable.auto.commit").anyMatch("true"::equals);
+                && commitsAutomatically(request.worker());
+    }
+
+    private boolean commitsAutomatically(String worker) {
+        return settings(worker, "enable.auto.commit").anyMatch("true"::equals);
     }
 
     private List<ClientCall> candidates(Event.Requested request) {
@@ -64,7 +68,8 @@ final class ClientCalls {
                 Stream.of(
                         call -> isCommit(call) && call.details().equals(request.details()),
                         call -> isCommit(call) && call.details().isEmpty(),
-                        call -> call.is("consumer.close"));
+                        // A commit that wakeup() has interrupted may also get its reply during close().
+                        call -> call.is("consumer.close") && commitsAutomatically(request.worker()));
             case "sendOffsetsToTransaction", "commitTransaction", "abortTransaction" ->
                 Stream.of(call -> call.is(request.operation()));
             default -> Stream.of(call -> call.is("sql"));
