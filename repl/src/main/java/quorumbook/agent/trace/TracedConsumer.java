@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 import quorumbook.agent.worker.ClientTrace;
@@ -22,6 +25,7 @@ import quorumbook.agent.worker.ClientTrace;
 public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     private final ClientTrace trace = ClientTrace.current();
     private final PollTrace polls = new PollTrace(trace);
+    private final AtomicBoolean expectsWakeup = new AtomicBoolean();
 
     {
         trace.note("new KafkaConsumer", () -> "");
@@ -102,22 +106,39 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
 
     @Override
     public void commitSync() {
-        trace.run("commitSync", () -> "", super::commitSync);
+        commit(() -> "", super::commitSync);
     }
 
     @Override
     public void commitSync(Duration timeout) {
-        trace.run("commitSync", () -> "", () -> super.commitSync(timeout));
+        commit(() -> "", () -> super.commitSync(timeout));
     }
 
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        trace.run("commitSync", () -> offsets(offsets), () -> super.commitSync(offsets));
+        commit(() -> offsets(offsets), () -> super.commitSync(offsets));
     }
 
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
-        trace.run("commitSync", () -> offsets(offsets), () -> super.commitSync(offsets, timeout));
+        commit(() -> offsets(offsets), () -> super.commitSync(offsets, timeout));
+    }
+
+    /**
+     * With the consumer protocol, a race in the client's {@code WakeupTrigger} lets one {@code wakeup()} interrupt both a running commit
+     * and the next one. That race must not decide a verdict, so the second commit is repeated.
+     */
+    private void commit(Supplier<String> details, Runnable call) {
+        trace.run("commitSync", details, () -> {
+            try {
+                call.run();
+            } catch (WakeupException e) {
+                if (expectsWakeup.getAndSet(false)) {
+                    throw e;
+                }
+                call.run();
+            }
+        });
     }
 
     @Override
@@ -175,6 +196,12 @@ public class TracedConsumer<K, V> extends KafkaConsumer<K, V> {
     @Override
     public void resume(Collection<TopicPartition> partitions) {
         trace.run("resume", () -> partitions(partitions), () -> super.resume(partitions));
+    }
+
+    @Override
+    public void wakeup() {
+        expectsWakeup.set(true);
+        trace.run("wakeup", () -> "", super::wakeup);
     }
 
     @Override

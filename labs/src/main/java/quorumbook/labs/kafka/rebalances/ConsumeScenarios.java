@@ -16,6 +16,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
@@ -36,6 +37,8 @@ final class ConsumeScenarios {
     private final Service service;
     private final Worker first;
     private final AtomicInteger slowRecords = new AtomicInteger();
+    private final Halt joinReply = new Halt();
+    private final AtomicBoolean isRebalanceHeld = new AtomicBoolean();
 
     ConsumeScenarios(Case run) throws Exception {
         this.run = run;
@@ -64,22 +67,25 @@ final class ConsumeScenarios {
     }
 
     /** The consumer protocol has no JoinGroup request: its members never wait for each other. */
-    void joinSlowly() throws Exception {
-        Halt reply = new Halt();
-        AtomicBoolean isHeld = new AtomicBoolean();
-        run.closeAtEnd(reply::goOn);
+    private Worker startSecondAndHoldTheRebalance() throws Exception {
+        run.closeAtEnd(joinReply::goOn);
         first.link(NodeId.kafka(1)).meanwhile(RequestKind.JOIN_GROUP, "", () -> {
-            isHeld.set(true);
-            reply.standStill();
+            isRebalanceHeld.set(true);
+            joinReply.standStill();
         });
-        service.start("member 2", "b");
-        awaitTwoOwners(isHeld::get);
-        if (isHeld.get()) {
+        Worker second = service.start("member 2", "b");
+        awaitTwoOwners(isRebalanceHeld::get);
+        return second;
+    }
+
+    void joinSlowly() throws Exception {
+        startSecondAndHoldTheRebalance();
+        if (isRebalanceHeld.get()) {
             run.step("the rebalance takes long, and records arrive in each partition", this::expectFirstGoesOn);
         }
         // A program may stop only after the commit of those records has failed.
         expectFirstGoesOn();
-        reply.goOn();
+        joinReply.goOn();
         awaitTwoOwners(() -> false);
         service.awaitAllProcessed();
     }
@@ -103,7 +109,9 @@ final class ConsumeScenarios {
         expectSetting("session.timeout.ms", millis -> millis >= RESTART_MILLIS, "{0} is at least 20000");
         int earlier = processed().size();
         holdFirstInABacklog(3 * PARTITIONS, PARTITIONS);
-        service.stop(first);
+        askFirstToStop();
+        first.release();
+        service.awaitStopped(first);
         expectAssignment(before);
         List<String> waiting = memberIds();
         service.start("replacement", "a");
@@ -116,6 +124,49 @@ final class ConsumeScenarios {
         expectAssignment(before);
         service.awaitAllProcessed();
         expectNoneRepeatedAfter(earlier);
+    }
+
+    /** Undisturbed, the instance is asked to stop while it waits in {@code poll}. */
+    void stopAnywhere() throws Exception {
+        Trial.Action stop = () -> service.askToStop(first);
+        disturbABacklog(
+                Disturbance.change("member 1 is asked to stop during this report", stop),
+                Disturbance.change("member 1 is asked to stop while its commit is on the way to the broker", stop));
+        run.stopDisturbing();
+        if (!run.wasDisturbed()) {
+            askFirstToStop();
+        }
+        expectReplacementContinues();
+    }
+
+    /**
+     * Only a rebalance of the classic protocol refuses the commits of partitions that stay. Member 2 is killed before it gets a
+     * partition, so no record may be repeated.
+     */
+    void stopDuringARebalance() throws Exception {
+        if (!service.group.state().protocol().equalsIgnoreCase("classic")) {
+            return;
+        }
+        List<String> ofFirst = memberIds();
+        Worker second = startSecondAndHoldTheRebalance();
+        run.step(
+                "a rebalance begins, and member 2 is killed before it gets a partition",
+                () -> service.crash(second, member -> !ofFirst.contains(member.id())));
+        expectFirstGoesOn();
+        askFirstToStop();
+        run.step("the rebalance can end now", joinReply::goOn);
+        expectReplacementContinues();
+    }
+
+    private void askFirstToStop() throws Exception {
+        run.faultStep("{0} is asked to stop", () -> service.askToStop(first), first.name());
+    }
+
+    private void expectReplacementContinues() throws Exception {
+        service.awaitStopped(first);
+        service.start("replacement", "a");
+        service.awaitAllProcessed();
+        expectNoneRepeatedAfter(0);
     }
 
     private void expectAssignment(List<List<Integer>> before) throws Exception {
@@ -134,7 +185,7 @@ final class ConsumeScenarios {
         holdFirstInABacklog(slowDownFor(Duration.ofSeconds(6)) + 3, 1);
         run.pauseForProgram(Duration.ofMillis(600), "a commit that the program does not wait for arrives");
         service.group.lastReport(first, PROCESSED).ifPresent(service.group::forget);
-        run.step("member 1 is killed during this report", () -> service.crash(first));
+        run.step("member 1 is killed during this report", () -> service.crash(first, member -> true));
         service.start("member 2", "b");
         service.awaitAllProcessed();
     }
@@ -147,12 +198,44 @@ final class ConsumeScenarios {
         service.awaitAllProcessed();
     }
 
-    /** Makes the next records slow, and returns how many of them take that long in all. */
-    private int slowDownFor(Duration total) throws InterruptedException {
-        Duration each = first.kafkaClients().stream()
+    /** The disturbances do not wait for member 2, because a slow start would make member 1 exceed its limit between two polls. */
+    void joinAnywhere() throws Exception {
+        disturbABacklog(
+                delay("this record takes {0} ms", slowRecordDuration()),
+                delay("the next commit takes {0} ms to reach the broker", Service.SHORT_DELAY));
+        // The last commit comes after the last record.
+        if (run.bench().patience().holds(Service.SHORT_DELAY, run::wasDisturbed)) {
+            service.start("member 2", "b");
+            awaitTwoOwners(() -> false);
+            service.awaitAllProcessed();
+        }
+    }
+
+    /** Returns when member 1 has processed some new records, or when one of the disturbances has begun. */
+    private void disturbABacklog(Disturbance atReport, Disturbance atCommit) throws Exception {
+        run.settle();
+        run.disturb(
+                first,
+                atReport.duringReport(PROCESSED).where(report -> !run.wasDisturbed()),
+                atCommit.beforeRequest().on(RequestKind.OFFSET_COMMIT).where(commit -> !run.wasDisturbed()));
+        service.awaitProcessed(service.append(2 * PARTITIONS, PARTITIONS), Worker.CALL_TIMEOUT, run::wasDisturbed);
+    }
+
+    private static Disturbance delay(String description, Duration duration) {
+        return Disturbance.change(
+                description, () -> Eventually.pause(duration, "the program is delayed"), duration.toMillis());
+    }
+
+    private Duration slowRecordDuration() throws InterruptedException {
+        return first.kafkaClients().stream()
                 .flatMap(client -> SlowRecord.durationFor(client).stream())
                 .max(Comparator.naturalOrder())
                 .orElse(SlowRecord.LONGEST);
+    }
+
+    /** Makes the next records slow, and returns how many of them take that long in all. */
+    private int slowDownFor(Duration total) throws InterruptedException {
+        Duration each = slowRecordDuration();
         int records = (int) total.dividedBy(each);
         slowDown(records, each);
         return records;
@@ -162,9 +245,7 @@ final class ConsumeScenarios {
         slowRecords.set(records);
         run.disturbAlways(
                 first,
-                Disturbance.change(
-                                "this record takes {0} ms",
-                                () -> Eventually.pause(each, "the work is slow"), each.toMillis())
+                delay("this record takes {0} ms", each)
                         .duringReport(PROCESSED)
                         .where(report -> slowRecords.getAndDecrement() > 0));
     }

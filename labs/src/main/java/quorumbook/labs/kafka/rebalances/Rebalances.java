@@ -8,6 +8,9 @@ import quorumbook.labs.kit.WorkerGroup;
 
 /** Slow work and restarts cause no rebalance, and a new member stops only the partitions that it takes over. */
 public final class Rebalances extends Exercise {
+    /** All consumers share one JVM, whose threads the sandbox limits. */
+    private static final int PARALLELISM = 3;
+
     private static final Claim SLOW = Claim.of("slow-member-stays", "a member with slow records stays in its group")
             .calling("void consume(String topic, String group, String instance, BooleanSupplier running)");
     private static final Claim JOIN = Claim.of(
@@ -36,8 +39,21 @@ public final class Rebalances extends Exercise {
                                 .startedEarly(),
                         JOIN.holdsWhen("a second member joins", run -> new ConsumeScenarios(run).joinSlowly())
                                 .startedEarly(),
-                        RESTART.holdsWhen("an instance restarts", run -> new ConsumeScenarios(run).restart())
+                        RESTART.holdsWhen(
+                                        "an instance restarts",
+                                        run -> new ConsumeScenarios(run).restart(),
+                                        run -> new ConsumeScenarios(run).stopAnywhere(),
+                                        run -> new ConsumeScenarios(run).stopDuringARebalance())
+                                .budget(6)
+                                .parallelism(PARALLELISM)
                                 .startedEarly(),
+                        NONE_LOST
+                                .holdsWhen(
+                                        "a member joins during a report or a commit",
+                                        run -> new ConsumeScenarios(run).joinAnywhere())
+                                .budget(4)
+                                .parallelism(PARALLELISM)
+                                .addedLater(),
                         NONE_LOST
                                 .holdsWhen(
                                         "partitions with a backlog move",

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import quorumbook.labs.await.Eventually;
@@ -19,6 +21,10 @@ import quorumbook.labs.probe.GroupStatus;
 /** The topic and the group of one case, and the instances of the learner's service that should be running. */
 final class Service {
     static final int PARTITIONS = 4;
+
+    /** How long a commit may be held, as the lesson announces. */
+    static final Duration SHORT_DELAY = Duration.ofMillis(500);
+
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
     final WorkerGroup group;
@@ -26,7 +32,7 @@ final class Service {
     private final String topic;
     private final CommonJvm jvm;
     private final List<String> values = new ArrayList<>();
-    private final List<Worker> running = new ArrayList<>();
+    private final List<Worker> running = new CopyOnWriteArrayList<>();
 
     Service(Case run) throws Exception {
         this.run = run;
@@ -48,24 +54,22 @@ final class Service {
         return worker;
     }
 
-    /** Makes {@code running} false, lets a held report go on, and ends the worker when its method has returned. */
-    void stop(Worker worker) throws Exception {
+    /** Makes {@code running} false, and waits a moment, in which another thread of the program can call {@code wakeup()}. */
+    void askToStop(Worker worker) throws Exception {
         running.remove(worker);
-        run.step(
-                "{0} is asked to stop",
-                () -> {
-                    jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "stop"));
-                    worker.release();
-                    worker.awaitReturn();
-                    worker.kill();
-                },
-                worker.name());
+        jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "stop"));
+        Eventually.pause(SHORT_DELAY, "another thread of the program notices the stop");
     }
 
-    /** For the group's only member. */
-    void crash(Worker worker) throws Exception {
+    /** Ends the worker when its method has returned. */
+    void awaitStopped(Worker worker) throws Exception {
+        worker.awaitReturn();
+        run.step("{0} has stopped", worker::kill, worker.name());
+    }
+
+    void crash(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
         running.remove(worker);
-        group.crash(worker, member -> true);
+        group.crash(worker, isOfThatWorker);
     }
 
     /** Writes so many records to the first partitions in turn, and returns their values. */
@@ -80,17 +84,17 @@ final class Service {
 
     /** The new records show when each partition's owner has passed all that it is going to repeat. */
     void awaitAllProcessed() throws Exception {
-        awaitProcessed(append(PARTITIONS, PARTITIONS), Worker.CALL_TIMEOUT);
-        awaitProcessed(values, Worker.REACTION_TIMEOUT);
+        awaitProcessed(append(PARTITIONS, PARTITIONS), Worker.CALL_TIMEOUT, () -> false);
+        awaitProcessed(values, Worker.REACTION_TIMEOUT, () -> false);
     }
 
-    private void awaitProcessed(List<String> expected, Duration timeout) throws Exception {
+    void awaitProcessed(List<String> expected, Duration timeout, BooleanSupplier excused) throws Exception {
         await(
                 timeout,
                 () -> expected.stream()
                         .filter(value -> !group.hasProcessed(List.of(value)))
                         .toList(),
-                List::isEmpty,
+                missing -> missing.isEmpty() || excused.getAsBoolean(),
                 "each record is processed",
                 "these are missing: {0}");
     }
