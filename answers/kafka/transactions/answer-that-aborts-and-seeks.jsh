@@ -12,6 +12,8 @@ void convert(String input, String output, String group, String instance) throws 
             try {
                 writer.beginTransaction();
                 writer.send(new ProducerRecord<>(output, each.key(), each.value().toUpperCase()));
+                // Without this, a bug in kafka-clients can keep the offsets after an abort.
+                writer.flush();
                 writer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(each.offset() + 1)), reader.groupMetadata());
                 writer.commitTransaction();
             } catch (ProducerFencedException replaced) {

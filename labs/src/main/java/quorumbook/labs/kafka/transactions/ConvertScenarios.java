@@ -32,6 +32,15 @@ final class ConvertScenarios {
     private static final int PARTITIONS = 2;
     private static final int BATCH = 4;
     private static final int MAX_BATCH_BYTES = 1000;
+    private static final String COMMIT = "commitTransaction";
+    private static final String ABORT = "abortTransaction";
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
+
+    /** More than a first attempt and ten retries. */
+    private static final int REFUSED_ATTEMPTS = 12;
+
+    /** A program that backs off exponentially may be right, so the refusals end after a pause of this length. */
+    private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(4);
 
     /** Time to see an error, and to act on it. */
     private static final Duration REACTION = Duration.ofSeconds(2);
@@ -116,8 +125,11 @@ final class ConvertScenarios {
                 sent -> sent,
                 "convert tries to write the result",
                 "it has sent no record");
+        // No record may follow the large one yet: the producer would split their batch endlessly, and report no error.
+        awaitRetries();
+        // A program that has given up may commit past the record only with its next transaction.
         run.step("more records arrive", this::append);
-        run.bench().patience().quiet(REACTION, () -> first.end().isPresent());
+        run.bench().patience().quiet(REACTION, this::hasEndedOrMovedOn);
         long committed = group.committed(input, PARTITIONS).get(0);
         run.expect(
                 committed <= 1,
@@ -132,12 +144,26 @@ final class ConvertScenarios {
                         "max.message.bytes",
                         1_000_000));
         // The program may have thrown, or may pause for long, so a replacement does whatever is left.
-        Eventually.holds(
-                Worker.REACTION_TIMEOUT,
-                () -> first.end().isPresent()
-                        || group.committed(input, PARTITIONS).get(0) > 1);
+        Eventually.holds(Worker.REACTION_TIMEOUT, this::hasEndedOrMovedOn);
         run.step("the instance is killed", () -> group.crash(first, member -> true));
         return replace();
+    }
+
+    /** Counts attempts instead of time, so that a limit on retries is also reached on a slow machine. */
+    private void awaitRetries() throws Exception {
+        boolean retries = true;
+        while (retries) {
+            long before = countOfFirst(ABORT);
+            run.bench().patience().quiet(LONGEST_BACKOFF, () -> countOfFirst(ABORT) > before || hasEndedOrMovedOn());
+            long attempts = countOfFirst(ABORT);
+            retries = attempts > before && attempts < REFUSED_ATTEMPTS;
+        }
+    }
+
+    /** Whether the instance has ended, or has committed past the input of the refused result. */
+    private boolean hasEndedOrMovedOn() throws Exception {
+        return Eventually.holds(PROBE_INTERVAL, () -> first.end().isPresent())
+                || group.committed(input, PARTITIONS).get(0) > 1;
     }
 
     ConvertScenarios crashAnywhere() throws Exception {
@@ -177,7 +203,7 @@ final class ConvertScenarios {
         replace();
         List<String> replacement =
                 group.state().members().stream().map(GroupStatus.Member::id).toList();
-        long commits = commitsOfFirst();
+        long commits = countOfFirst(COMMIT);
         run.step("the paused instance continues", () -> pause.heal(run.cluster()));
         expectZombieEnds(commits);
         group.crash(first, member -> !replacement.contains(member.id()));
@@ -192,16 +218,16 @@ final class ConvertScenarios {
         String expected = "the old instance returns or throws";
         run.await(
                 Worker.CALL_TIMEOUT,
-                () -> first.end().isPresent() || commitsOfFirst() > commitsBefore,
+                () -> first.end().isPresent() || countOfFirst(COMMIT) > commitsBefore,
                 over -> over,
                 expected,
                 "it is still running");
-        run.expect(commitsOfFirst() == commitsBefore, expected, "it has committed another transaction");
+        run.expect(countOfFirst(COMMIT) == commitsBefore, expected, "it has committed another transaction");
     }
 
-    private long commitsOfFirst() {
+    private long countOfFirst(String operation) {
         return run.requests(first).stream()
-                .filter(request -> request.ok() && request.operation().equals("commitTransaction"))
+                .filter(request -> request.ok() && request.operation().equals(operation))
                 .count();
     }
 
