@@ -7,6 +7,7 @@ String memberStatus;
 void join(String group, String name) throws Exception {
     // TODO: open a client with new ZooKeeper(connectString(), 10_000, watcher) and create an ephemeral znode.
     // TODO: do both again when the watcher gets the state Expired.
+    // TODO: the old znode may still exist then. Wait until it is gone.
     throw new UnsupportedOperationException("join is not written yet");
 }
 

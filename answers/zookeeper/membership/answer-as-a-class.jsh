@@ -23,6 +23,9 @@ public class Membership {
                 try { connect(); } catch (Exception x) { LOG.severe("cannot rejoin: " + x); }
             }
         });
+        // Only this member uses the name, so a znode there is from its old session.
+        try { client.delete(path, -1); }
+        catch (KeeperException.NoNodeException e) { LOG.fine("no old znode"); }
         client.create(path, status.getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         LOG.info("joined as " + path);
     }

@@ -1,4 +1,4 @@
-// Written by a model from the lesson and the starter file alone.
+// Written by a model from the lesson and the starter file alone, except for the test of the owner.
 ZooKeeper memberClient;
 String memberPath;
 String memberStatus;
@@ -22,7 +22,11 @@ void connectMember() throws Exception {
                         ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 return;
             } catch (KeeperException.NodeExistsException e) {
-                return; // my earlier create got through
+                Stat stat = memberClient.exists(memberPath, false);
+                if (stat != null && stat.getEphemeralOwner() == memberClient.getSessionId()) {
+                    return; // my earlier create got through
+                }
+                Thread.sleep(200);
             } catch (KeeperException.ConnectionLossException e) {
                 Thread.sleep(200);
             }

@@ -3,6 +3,14 @@ String memberPath;
 String memberStatus;
 Object memberLock = new Object();
 
+// If the old client gave up by itself, the server may still have its znode.
+void awaitOldZnodeGone() throws Exception {
+    Semaphore changed = new Semaphore(0);
+    while (memberClient.exists(memberPath, event -> changed.release()) != null) {
+        changed.acquire();
+    }
+}
+
 void enterGroup() throws Exception {
     synchronized (memberLock) {
         memberClient = new ZooKeeper(connectString(), 10_000, event -> {
@@ -14,6 +22,7 @@ void enterGroup() throws Exception {
                 }
             }
         });
+        awaitOldZnodeGone();
         memberClient.create(memberPath, memberStatus.getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     }
 }

@@ -9,7 +9,7 @@ void keepRegistered(String folder) throws IOException {
             switch (event.getState()) {
                 case SyncConnected -> {
                     if (registered.compareAndSet(false, true)) {
-                        client.get().create(folder + "/here", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL,
+                        client.get().create(folder + "/here-", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL,
                             (code, path, context, name) -> report("registered", name), null);
                     }
                 }

@@ -107,6 +107,12 @@ public final class ClientLink implements AutoCloseable {
         return proof(LinkVerb.CUT_FROM_SESSION.id(), Texts.of("{0} connections ended", hangUpAll()));
     }
 
+    /** The client of this session gets Expired when it next reconnects, but the server keeps the session. */
+    public void abandon(Handshake session) {
+        requireZooKeeper("sessions of ");
+        rules.abandon(session.granted());
+    }
+
     /** How often somebody has called in vain to go on with the session that is kept off now. */
     public long callsInVain() {
         return rules.callsInVain();

@@ -3,10 +3,12 @@ package quorumbook.labs.fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -28,6 +30,7 @@ final class FrameRules {
     // Counted as long as the link lives, whatever it does.
     private final Map<Integer, Long> asked = new HashMap<>();
     private final List<Handshake> handshakes = new ArrayList<>();
+    private final Set<Long> abandoned = new HashSet<>();
     private long told;
     private int longestPacket;
     private Optional<Meanwhile> meanwhile = Optional.empty();
@@ -95,6 +98,14 @@ final class FrameRules {
         boolean inVain = keptOff.isPresent() && keptOff.getAsLong() == session;
         callsInVain += inVain ? 1 : 0;
         return inVain;
+    }
+
+    synchronized void abandon(long session) {
+        abandoned.add(session);
+    }
+
+    synchronized boolean isAbandoned(long session) {
+        return abandoned.contains(session);
     }
 
     synchronized long callsInVain() {

@@ -33,7 +33,7 @@ import quorumbook.labs.text.Texts;
  * Expires a ZooKeeper session from outside: a second connection takes it over and closes it. It implements the protocol
  * itself, because a ZooKeeper client needs two threads and 100 ms to close, and a fault search expires hundreds of sessions.
  */
-final class SessionExpirer {
+public final class SessionExpirer {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int SOCKET_TIMEOUT_MILLIS = 3_000;
 
@@ -41,10 +41,7 @@ final class SessionExpirer {
 
     static Proof end(Cluster cluster, long session, byte[] password) throws InterruptedException {
         String id = "0x" + Long.toHexString(session);
-        List<NodeId> servers = cluster.spec().nodes().stream()
-                .map(NodeSpec::id)
-                .filter(node -> node.kind() == NodeId.Kind.ZK)
-                .toList();
+        List<NodeId> servers = servers(cluster);
         List<Endpoint> addresses = servers.stream().map(cluster::client).toList();
         if (!closeOnAny(addresses, session, password)) {
             throw new ClusterException(Texts.of(
@@ -61,6 +58,18 @@ final class SessionExpirer {
                 List.of(
                         Texts.of("a second client took over {0} with its password and closed it", id),
                         "a third one was answered Expired"));
+    }
+
+    /** For a session that no client uses any more, and that may therefore have timed out already. */
+    public static void endIfAlive(Cluster cluster, Handshake session) throws InterruptedException {
+        closeOnAny(servers(cluster).stream().map(cluster::client).toList(), session.granted(), session.password());
+    }
+
+    private static List<NodeId> servers(Cluster cluster) {
+        return cluster.spec().nodes().stream()
+                .map(NodeSpec::id)
+                .filter(node -> node.kind() == NodeId.Kind.ZK)
+                .toList();
     }
 
     private static boolean closeOnAny(List<Endpoint> servers, long session, byte[] password)

@@ -54,6 +54,10 @@ final class ZooKeeperConversation implements Conversation {
             if (rules.keepsOff(asked)) {
                 return Optional.empty();
             }
+            if (rules.isAbandoned(asked)) {
+                // The server answers Expired for an id that it does not know, and leaves the real session alone.
+                return Optional.of(ByteBuffer.wrap(frame.clone()).putLong(ASKED_SESSION, ~asked).array());
+            }
         }
         if (first || frame.length < SHORTEST_REQUEST) {
             return Optional.of(frame);

@@ -264,6 +264,22 @@ class ConversationTest {
     }
 
     @Test
+    void hidesOnlyAnAbandonedSessionFromTheServer() throws IOException {
+        byte[] abandoned = ByteBuffer.allocate(49).putLong(20, 7L).array();
+        byte[] other = ByteBuffer.allocate(49).putLong(20, 8L).array();
+        rules.abandon(7);
+        rules.open();
+
+        Conversation reconnect = new ZooKeeperConversation(rules);
+        byte[] relayed = reconnect.request(abandoned).orElseThrow();
+        reconnect.reply(CONNECT);
+
+        assertThat(ByteBuffer.wrap(relayed).getLong(20)).isNotIn(0L, 7L);
+        assertThat(rules.handshakes()).anyMatch(handshake -> handshake.isExpiryOf(7));
+        assertThat(new ZooKeeperConversation(rules).request(other)).contains(other);
+    }
+
+    @Test
     void framesAreCutByTheirLength() throws IOException {
         Frames frames = new Frames(new ByteArrayInputStream(new byte[] {0, 0, 0, 1, 7, 0, 0, 0, 0}));
 

@@ -2,19 +2,23 @@ package quorumbook.labs.zookeeper.discovery;
 
 import static quorumbook.labs.kit.Disturbance.change;
 import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
+import java.util.List;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for the learner's client. After each change, {@code pick} must come to use exactly the servers that are online. */
 final class DiscoverScenarios {
     private static final int LOSSES = 6;
+    private static final int STEPS = 30;
 
     /** So many picks that a random choice misses one of five servers less than once in 10^18 runs. */
     private static final Call PICKS = Call.of("pick").as("""
@@ -81,17 +85,6 @@ final class DiscoverScenarios {
         then(() -> start(2));
     }
 
-    void newServerGoesOffline() throws Exception {
-        discover();
-        run.disturb(
-                worker,
-                change("{0} goes offline", () -> servers.stop(3), servers.address(3))
-                        .beforeRequest());
-        then(() -> start(3));
-        then(run::stopDisturbing);
-        then(() -> stop(1));
-    }
-
     void outageWhileIdle() throws Exception {
         discover();
         outage(() -> worker.expect(PICKS, servers.online()));
@@ -147,6 +140,27 @@ final class DiscoverScenarios {
         then(() -> start(3));
         Polling.expectNone(run, worker);
         run.charge(Discovery.NEW_SERVERS, () -> then(() -> start(4)));
+    }
+
+    void walk(Walk walk) throws Exception {
+        discover();
+        for (int server : List.of(1, 2, 3, 4)) {
+            String address = servers.address(server);
+            walk.action("{0} comes online", () -> servers.start(server), address)
+                    .when(() -> !servers.online().contains(address))
+                    .weight(8);
+            walk.action("{0} goes offline", () -> servers.stop(server), address)
+                    .when(() -> servers.online().contains(address) && servers.online().size() > 1)
+                    .weight(8);
+        }
+        walk.fault(worker, lostRequest().on(RequestKind.READ));
+        walk.fault(worker, lostReply().on(RequestKind.READ));
+        walk.spacing(3).run(STEPS, () -> {
+            run.settle();
+            run.charge(
+                    run.wasDisconnected() ? Discovery.CATCHES_UP : Discovery.OFFLINE_DROPPED,
+                    () -> worker.awaitResult(PICKS_OR_EXCEPTION, servers.online()));
+        });
     }
 
     /** Each refused connection fails one read, so the action runs when a whole refresh has had time to fail. */

@@ -9,13 +9,13 @@ public final class Discovery extends Exercise {
             .calling("discover(String path) and String pick()");
     static final Claim NEW_SERVERS = Claim.of("new-servers-are-used", "a server that comes online gets requests")
             .after(ALL_USED);
-    private static final Claim OFFLINE_DROPPED = Claim.of(
+    static final Claim OFFLINE_DROPPED = Claim.of(
                     "offline-servers-are-dropped", "a server that goes offline gets no more requests")
             .after(ALL_USED);
     private static final Claim LIST_SURVIVES = Claim.of(
                     "list-survives-an-outage", "while ZooKeeper is unreachable, the last known servers are used")
             .after(ALL_USED);
-    private static final Claim CATCHES_UP = Claim.of(
+    static final Claim CATCHES_UP = Claim.of(
                     "current-after-an-outage", "after the outage the list is current again")
             .after(ALL_USED);
     static final Claim NO_POLLING = Claim.of("client-does-not-poll", "the client waits for watches and does not poll")
@@ -38,8 +38,7 @@ public final class Discovery extends Exercise {
                         OFFLINE_DROPPED.holdsWhen(
                                 "servers go offline",
                                 run -> new DiscoverScenarios(run).serversGoOffline(),
-                                run -> new DiscoverScenarios(run).serverGoesOfflineAtTheStart(),
-                                run -> new DiscoverScenarios(run).newServerGoesOffline()),
+                                run -> new DiscoverScenarios(run).serverGoesOfflineAtTheStart()),
                         LIST_SURVIVES
                                 .holdsWhen(
                                         "ZooKeeper is unreachable",
@@ -54,7 +53,8 @@ public final class Discovery extends Exercise {
                                 .budget(12),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new DiscoverScenarios(run).nothingChanges())
-                                .startedEarly())
+                                .startedEarly(),
+                        OFFLINE_DROPPED.holdsInWalks("events happen in a random order", (run, walk) -> new DiscoverScenarios(run).walk(walk)))
                 .onFailure("pick(…)", "Repeated calls of pick() did not return exactly the servers that are online.")
                 .onFailure(
                         "pick() uses the last known list {0}",

@@ -2,17 +2,22 @@ package quorumbook.labs.zookeeper.leaderfencing;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** The fault search that follows {@link LeadScript}. A leader is held inside its first write, which keeps the examples short. */
@@ -20,6 +25,7 @@ final class LeadScenarios {
     private static final String WRITE = "write";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int WRITES = 10;
+    private static final int STEPS = 9;
 
     /** A quarter of the interval that the task states. */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(25);
@@ -28,12 +34,14 @@ final class LeadScenarios {
     private static final Duration CLOCK_RANGE = Duration.ofDays(1);
 
     private final Case run;
+    private final String path;
     private final Call lead;
     private final List<Worker> living = new CopyOnWriteArrayList<>();
 
     private LeadScenarios(Case run) throws Exception {
         this.run = run;
-        this.lead = Call.of("lead", run.freshZnode("election"));
+        this.path = run.freshZnode("election");
+        this.lead = Call.of("lead", path);
     }
 
     static void search(Trial trial) throws Exception {
@@ -49,6 +57,15 @@ final class LeadScenarios {
                         .holdsWhen(
                                 "a deposed leader outlives its successor", run -> new LeadScenarios(run).secondTerm())
                         .startedEarly()
+                        .independent(),
+                LeaderFencing.TAKES_OVER
+                        .holdsWhen("the old znode outlives Expired", run -> new LeadScenarios(run).earlyExpiry())
+                        .budget(4)
+                        .startedEarly()
+                        .independent(),
+                LeaderFencing.TAKES_OVER
+                        .holdsInWalks("events happen in a random order", (run, walk) -> new LeadScenarios(run).walk(walk))
+                        .budget(4)
                         .independent());
     }
 
@@ -99,20 +116,64 @@ final class LeadScenarios {
         first.expireSessions();
         awaitOneLeader();
         first.release();
-        run.charge(
-                LeaderFencing.STEPS_DOWN,
-                () -> run.await(
-                        TIMEOUT,
-                        () -> writesAgain(first, writes(first).size()),
-                        again -> !again,
-                        "{1} stops writing once its session has expired",
-                        "it kept writing",
-                        first.name()));
+        awaitStepDown(first);
         int before = writes(first).size();
         crash(second);
         if (writesAgain(first, before)) {
             expectHigherToken(writes(second).get(0), writes(first).get(before));
         }
+    }
+
+    /** In an election without a queue, the old leader may win the next term too. */
+    private void earlyExpiry() throws Exception {
+        Worker first = run.worker("candidate 1");
+        Worker second = run.worker("candidate 2");
+        join(first);
+        awaitOneLeader();
+        join(second);
+        Event.Reported oldTerm = writes(first).get(0);
+        first.release();
+        EarlyExpiry.inflict(run, first, path);
+        Optional<Event.Reported> newTerm = run.await(
+                TIMEOUT,
+                () -> run.evidence().reports(WRITE).stream()
+                        .filter(write -> write.worker().equals(second.name()) || !write.value().equals(oldTerm.value()))
+                        .findFirst(),
+                Optional::isPresent,
+                "a new term begins, with a new token",
+                "nobody wrote with a new token");
+        expectHigherToken(oldTerm, newTerm.orElseThrow());
+        if (writesAgain(second, 0)) {
+            awaitStepDown(first);
+        }
+    }
+
+    private void walk(Walk walk) throws Exception {
+        List<Worker> candidates = run.workers("candidate", 6);
+        Deque<Worker> notStarted = new ArrayDeque<>(candidates);
+        join(notStarted.remove());
+        for (Worker candidate : candidates) {
+            walk.action("{0} crashes, and its session ends", () -> crash(candidate), candidate.name())
+                    .when(() -> living.contains(candidate) && living.size() > 1);
+        }
+        walk.action("another candidate starts", () -> launch(notStarted.remove()))
+                .when(() -> !notStarted.isEmpty())
+                .weight(2);
+        walk.spacing(3)
+                .busyWhile(() -> living.stream().anyMatch(each -> run.requests(each).isEmpty()))
+                .run(STEPS, this::awaitOneLeader);
+    }
+
+    private void awaitStepDown(Worker old) throws Exception {
+        run.charge(
+                LeaderFencing.STEPS_DOWN,
+                () -> run.await(
+                        TIMEOUT,
+                        () -> writesAgain(old, writes(old).size()),
+                        again -> !again,
+                        "{1} stops writing once its session has expired",
+                        "it kept writing",
+                        old.name()));
     }
 
     private boolean writesAgain(Worker candidate, int before) throws InterruptedException {
@@ -122,9 +183,13 @@ final class LeadScenarios {
         return writes(candidate).size() > before;
     }
 
-    private void join(Worker candidate) throws Exception {
+    private void launch(Worker candidate) throws Exception {
         living.add(candidate);
         candidate.holdAt(report -> report.what().equals(WRITE)).start(lead);
+    }
+
+    private void join(Worker candidate) throws Exception {
+        launch(candidate);
         run.bench()
                 .patience()
                 .holds(

@@ -15,6 +15,8 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
+import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** Soft load balancing: the server with the fewest accesses takes the next request. */
@@ -29,6 +31,7 @@ public final class LoadBalancing extends Exercise {
     private static final String NEW = "new";
     private static final int REQUESTS = 12;
     private static final int CONFLICTS = 12;
+    private static final int STEPS = 20;
     private static final Note<Long> RUSH = Note.number("requests to the server that joined with 0");
 
     private static final Claim LEAST_USED = Claim.of(
@@ -78,7 +81,8 @@ public final class LoadBalancing extends Exercise {
                                 "addServer adds a server", run -> join(run, 20), run -> join(run, 1_000_000)),
                         NOT_TWICE
                                 .holdsWhen("the connection is lost", LoadBalancing::loss)
-                                .budget(18)));
+                                .budget(18),
+                        NOT_LOST.holdsInWalks("events happen in a random order", LoadBalancing::walk).budget(4)));
     }
 
     private static Builder withHeadlines(Builder exercise) {
@@ -222,6 +226,29 @@ public final class LoadBalancing extends Exercise {
         if (call.end() == Event.CallEnd.RETURNED) {
             run.charge(NOT_LOST, () -> pool.expectChosen(call.value()));
         }
+    }
+
+    /** Servers join only between calls, because a version does not show that a znode was deleted and created again. */
+    private static void walk(Case run, Walk walk) throws Exception {
+        Pool pool = new Pool(run, 9, 8, 9);
+        for (Worker client : run.workers("client", 2)) {
+            Trial.Action choose = () -> pool.expectChosen(client.call(pool.choose()));
+            choose.run();
+            walk.action("{0} chooses", choose, client.name()).whenIdle().describesItself().weight(4);
+            if (!pool.mayUseLock(client)) {
+                Disturbance others = Disturbance.change("other clients choose three times", () -> pool.chooseAsOthers(3));
+                walk.fault(client, others.on(RequestKind.WRITE).beforeRequest());
+            }
+        }
+        for (String server : List.of("web1", "web2", "web3", "web4")) {
+            walk.action("{0} joins with a count of 8", () -> pool.add(server, 8), server)
+                    .when(() -> !pool.servers().contains(server))
+                    .weight(2);
+            walk.action("{0} leaves", () -> pool.remove(server), server)
+                    .when(() -> pool.servers().contains(server) && pool.servers().size() > 1)
+                    .weight(2);
+        }
+        walk.run(STEPS, run::settle);
     }
 
     private static Verdict prediction(Evidence evidence) {

@@ -67,11 +67,15 @@ final class Pool {
         counts.put(server, count);
     }
 
+    synchronized Set<String> servers() {
+        return Set.copyOf(counts.keySet());
+    }
+
     Disturbance departureOf(String server) {
         return Disturbance.change("{0} leaves", () -> remove(server), server);
     }
 
-    private synchronized void remove(String server) throws KeeperException, InterruptedException {
+    synchronized void remove(String server) throws KeeperException, InterruptedException {
         read();
         counts.remove(server);
         ZKUtil.deleteRecursive(run.bench().zooKeeper(), path(server));

@@ -10,15 +10,18 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.ReportOrder;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
-/** The scenarios for two members and an observer. After each change the observer's last report must match the group. */
+/** The scenarios for members and an observer. After each change the observer's last report must match the group. */
 final class GroupScenarios {
     private static final String MEMBERS = "members";
+    private static final int STEPS = 20;
 
     private final Case run;
     private final String path;
@@ -144,6 +147,27 @@ final class GroupScenarios {
         then(first::changeStatus);
         Polling.expectNone(run, observer);
         run.charge(Membership.STATUS_IS_SEEN, () -> then(first::changeStatus));
+    }
+
+    void earlyExpiry() throws Exception {
+        start(first);
+        then(first::changeStatus);
+        EarlyExpiry.inflict(run, first.worker(), path);
+        then(first::awaitNewZnode);
+        then(first::changeStatus);
+    }
+
+    void walk(Walk walk) throws Exception {
+        List<Member> members = List.of(
+                first, second, new Member(run, path, "cache1", expected), new Member(run, path, "cache2", expected));
+        start(first, second);
+        members.forEach(member -> member.declareActions(walk));
+        walk.spacing(4).run(STEPS, () -> {
+            for (Member member : members) {
+                member.finishAction();
+            }
+            converge();
+        });
     }
 
     private Disturbance leaving() {

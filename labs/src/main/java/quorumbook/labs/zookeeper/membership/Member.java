@@ -2,13 +2,17 @@ package quorumbook.labs.zookeeper.membership;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** One member that runs the learner's program. The scenario and its disturbances both use it, so calls wait for each other. */
@@ -21,6 +25,11 @@ final class Member {
     private final Worker worker;
     private final Map<String, String> expected;
     private int statusChanges;
+    private boolean hasJoined;
+    private boolean inWalk;
+
+    /** Waits for the end of what a walk has begun. The task calls only a connected member, so it does one thing at a time. */
+    private Optional<Trial.Action> unfinished = Optional.empty();
 
     /** @param expected what the observer must report; this member keeps its own entry current */
     Member(Case run, String group, String name, Map<String, String> expected) {
@@ -47,7 +56,8 @@ final class Member {
     /** Does nothing if it is in the group already. */
     synchronized void join() throws Exception {
         if (expected.putIfAbsent(name, "starting") == null) {
-            worker.call(Call.of("join", group, name));
+            hasJoined = true;
+            call(Call.of("join", group, name));
         }
     }
 
@@ -55,15 +65,58 @@ final class Member {
     synchronized void changeStatus() throws Exception {
         String status = STATUSES.get(statusChanges++ % STATUSES.size());
         if (expected.replace(name, status) != null) {
-            worker.call(Call.of("setStatus", status));
+            call(Call.of("setStatus", status));
         }
     }
 
     /** Does nothing if it is not in the group. */
     synchronized void leave() throws Exception {
         if (expected.remove(name) != null) {
-            worker.call(Call.of("leave"));
+            call(Call.of("leave"));
         }
+    }
+
+    /** A walk holds all requests during an action, so the call cannot return then. */
+    private void call(Call call) throws Exception {
+        if (inWalk) {
+            worker.start(call);
+            unfinished = Optional.of(worker::awaitReturn);
+        } else {
+            worker.call(call);
+        }
+    }
+
+    void declareActions(Walk walk) {
+        inWalk = true;
+        Callable<Boolean> isReady = () -> expected.containsKey(name) && unfinished.isEmpty();
+        walk.action("{0} joins", this::join, name).when(() -> !hasJoined).weight(2);
+        walk.action("{0} changes its status", this::changeStatus, name).when(isReady).weight(6);
+        walk.action("the session of {0} expires", this::beginExpiry, name).when(isReady).weight(3);
+        walk.action("{0} leaves", this::leave, name).when(isReady);
+        walk.action("{0} crashes, and its session ends", this::crash, name).when(isReady);
+    }
+
+    private void beginExpiry() throws Exception {
+        worker.expireSessions();
+        unfinished = Optional.of(this::awaitNewZnode);
+    }
+
+    void finishAction() throws Exception {
+        unfinished.orElse(() -> {}).run();
+        unfinished = Optional.empty();
+    }
+
+    /** The observer's last report cannot show this, since it may be from before the old znode was deleted. */
+    void awaitNewZnode() throws Exception {
+        run.charge(
+                Membership.REJOINS,
+                () -> run.await(
+                        Worker.REACTION_TIMEOUT,
+                        () -> EarlyExpiry.isRegistered(run, worker, group),
+                        Boolean::booleanValue,
+                        "{1} has a znode in its new session",
+                        "it has no znode",
+                        name));
     }
 
     void crash() throws Exception {

@@ -16,7 +16,7 @@ public final class Membership extends Exercise {
     private static final Claim CRASH_IS_SEEN = Claim.of(
                     "a-crash-is-seen", "a member that is killed is no longer listed")
             .after(LISTED);
-    private static final Claim REJOINS = Claim.of(
+    static final Claim REJOINS = Claim.of(
                     "rejoins-after-expiry", "a member whose session has expired joins again with its last status")
             .after(LISTED);
     static final Claim NO_POLLING = Claim.of(
@@ -52,7 +52,14 @@ public final class Membership extends Exercise {
                                 .budget(6),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new GroupScenarios(run).nothingChanges())
-                                .startedEarly())
+                                .startedEarly(),
+                        REJOINS.holdsWhen("the old znode outlives Expired", run -> new GroupScenarios(run).earlyExpiry())
+                                .budget(6)
+                                .addedLater(),
+                        STATUS_IS_SEEN
+                                .holdsInWalks("events happen in a random order", (run, walk) -> new GroupScenarios(run).walk(walk))
+                                .budget(6))
+                .onFailure("{1} has a znode in its new session", "A member had no znode after its old session had ended.")
                 .onFailure(
                         "the last report(\"members\", …)",
                         "The reported members or their statuses were not the expected ones.")

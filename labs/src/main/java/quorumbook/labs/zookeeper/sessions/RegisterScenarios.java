@@ -41,6 +41,11 @@ final class RegisterScenarios {
         program.cut(program.renew(program.register()));
     }
 
+    static void earlyExpiry(Case run) throws Exception {
+        Registration program = Registration.observe(run);
+        program.renewAfterGivingUp(program.register());
+    }
+
     static void lossInFirstSession(Case run) throws Exception {
         Registration program = Registration.observe(run);
         loseCreates(run, program);

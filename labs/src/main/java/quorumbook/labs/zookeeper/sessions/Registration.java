@@ -18,6 +18,7 @@ import quorumbook.labs.history.Znode;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.ConnectionErrors;
+import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
@@ -177,6 +178,18 @@ final class Registration {
     /** Expires the session, and returns the entry that the program must create in its place. */
     Entry renew(Entry entry) throws Exception {
         expire(entry);
+        return awaitNewEntry();
+    }
+
+    /** The task allows a new znode beside that of the old session. */
+    void renewAfterGivingUp(Entry entry) throws Exception {
+        present.remove(entry.znode().path());
+        EarlyExpiry.inflict(run, worker, folder);
+        WatchQueue.drain(observer);
+        awaitNewEntry();
+    }
+
+    private Entry awaitNewEntry() throws Exception {
         run.await(
                 REGISTER_WITHIN,
                 () -> worker.failure()

@@ -52,7 +52,11 @@ public final class SessionsAndExpiry extends Exercise {
                                         RegisterScenarios::lossInRenewedSession)
                                 .budget(16)
                                 .parallelism(12)
-                                .startedEarly()));
+                                .startedEarly(),
+                        RENEWED.holdsWhen("the old znode outlives Expired", RegisterScenarios::earlyExpiry)
+                                .budget(6)
+                                .startedEarly()
+                                .addedLater()));
     }
 
     private static Builder withHeadlines(Builder exercise) {

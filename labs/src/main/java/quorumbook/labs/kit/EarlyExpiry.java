@@ -1,0 +1,85 @@
+package quorumbook.labs.kit;
+
+import java.time.Duration;
+import java.util.List;
+import quorumbook.labs.fault.ClientLink;
+import quorumbook.labs.fault.Fault;
+import quorumbook.labs.fault.Handshake;
+import quorumbook.labs.fault.SessionExpirer;
+import quorumbook.labs.history.Waited;
+import quorumbook.labs.history.Znode;
+import quorumbook.labs.workload.TreeWalk;
+
+/**
+ * A client gets {@code Expired} while the server still has its session and its ephemeral znodes. A real client gives up like this after
+ * 4/3 of its session timeout without a server. Here it gets that answer when it reconnects, which causes the same events without that wait.
+ */
+public final class EarlyExpiry {
+    private static final String END = "the server ends the old session, and deletes its znode";
+
+    /** A program need not open a new session, or may do that only after a pause. */
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(3);
+
+    private final Case run;
+    private final Worker worker;
+    private final ClientLink link;
+    private final List<Handshake> sessions;
+    private volatile boolean ended;
+
+    private EarlyExpiry(Case run, Worker worker, List<Handshake> sessions) {
+        this.run = run;
+        this.worker = worker;
+        this.link = worker.link();
+        this.sessions = sessions;
+    }
+
+    /**
+     * Does this to the worker's sessions that own a znode below the folder, and returns when the server has ended them too. That
+     * happens once the program is idle, and the search also tries it at each request of the recovery. It ends all other disturbances.
+     */
+    public static void inflict(Case run, Worker worker, String folder) throws Exception {
+        new EarlyExpiry(run, worker, owners(run, worker, folder)).play();
+    }
+
+    /** Whether a session of the worker owns a znode below the folder. */
+    public static boolean isRegistered(Case run, Worker worker, String folder) throws Exception {
+        return !owners(run, worker, folder).isEmpty();
+    }
+
+    private static List<Handshake> owners(Case run, Worker worker, String folder) throws Exception {
+        List<Long> owners = new Subtree(TreeWalk.see(run.bench().zooKeeper(), folder, run.bench().clock()))
+                .descendants().stream().map(Znode::ephemeralOwner).toList();
+        return worker.link().handshakes().stream()
+                .filter(each -> each.asked() == 0 && owners.contains(each.granted()))
+                .toList();
+    }
+
+    private void play() throws Exception {
+        run.disturb(worker, Disturbance.change(END, this::end).where(request -> hasGivenUp()));
+        run.faultStep(
+                "the client of {0} gives up; the server keeps its session",
+                () -> run.during(new Fault.ClientsCut(link), () -> sessions.forEach(link::abandon)),
+                worker.name());
+        long requests = link.requests();
+        Waited unused = run.bench()
+                .patience()
+                .quiet(RECOVERY_TIME, () -> (hasGivenUp() && link.requests() > requests) || worker.failure().isPresent());
+        Idle.await(link);
+        run.stopDisturbing();
+        if (!ended) {
+            run.faultStep(END, this::end);
+        }
+    }
+
+    private boolean hasGivenUp() {
+        return link.handshakes().stream()
+                .anyMatch(each -> sessions.stream().anyMatch(old -> each.isExpiryOf(old.granted())));
+    }
+
+    private void end() throws InterruptedException {
+        for (Handshake session : sessions) {
+            SessionExpirer.endIfAlive(run.cluster(), session);
+        }
+        ended = true;
+    }
+}
