@@ -57,7 +57,7 @@ public final class EarlyExpiry {
     private void play() throws Exception {
         run.disturb(worker, Disturbance.change(END, this::end).where(request -> hasGivenUp()));
         run.faultStep(
-                "the client of {0} gives up; the server keeps its session",
+                "{0} gives up reconnecting; the server keeps its session",
                 () -> run.during(new Fault.ClientsCut(link), () -> sessions.forEach(link::abandon)),
                 worker.name());
         long requests = link.requests();

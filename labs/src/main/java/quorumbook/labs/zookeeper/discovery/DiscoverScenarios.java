@@ -155,12 +155,7 @@ final class DiscoverScenarios {
         }
         walk.fault(worker, lostRequest().on(RequestKind.READ));
         walk.fault(worker, lostReply().on(RequestKind.READ));
-        walk.spacing(3).run(STEPS, () -> {
-            run.settle();
-            run.charge(
-                    run.wasDisconnected() ? Discovery.CATCHES_UP : Discovery.OFFLINE_DROPPED,
-                    () -> worker.awaitResult(PICKS_OR_EXCEPTION, servers.online()));
-        });
+        walk.spacing(3).run(STEPS, this::converge);
     }
 
     /** Each refused connection fails one read, so the action runs when a whole refresh has had time to fail. */
@@ -185,6 +180,10 @@ final class DiscoverScenarios {
 
     private void then(Trial.Action action) throws Exception {
         action.run();
+        converge();
+    }
+
+    private void converge() throws Exception {
         run.settle();
         worker.awaitResult(PICKS_OR_EXCEPTION, servers.online());
     }

@@ -9,13 +9,13 @@ public final class Discovery extends Exercise {
             .calling("discover(String path) and String pick()");
     static final Claim NEW_SERVERS = Claim.of("new-servers-are-used", "a server that comes online gets requests")
             .after(ALL_USED);
-    static final Claim OFFLINE_DROPPED = Claim.of(
+    private static final Claim OFFLINE_DROPPED = Claim.of(
                     "offline-servers-are-dropped", "a server that goes offline gets no more requests")
             .after(ALL_USED);
     private static final Claim LIST_SURVIVES = Claim.of(
                     "list-survives-an-outage", "while ZooKeeper is unreachable, the last known servers are used")
             .after(ALL_USED);
-    static final Claim CATCHES_UP = Claim.of(
+    private static final Claim CATCHES_UP = Claim.of(
                     "current-after-an-outage", "after the outage the list is current again")
             .after(ALL_USED);
     static final Claim NO_POLLING = Claim.of("client-does-not-poll", "the client waits for watches and does not poll")
