@@ -155,7 +155,7 @@ final class DiscoverScenarios {
         }
         walk.fault(worker, lostRequest().on(RequestKind.READ));
         walk.fault(worker, lostReply().on(RequestKind.READ));
-        walk.spacing(3).run(STEPS, this::converge);
+        walk.spacing(1, 2, 1, 4).run(STEPS, this::converge);
     }
 
     /** Each refused connection fails one read, so the action runs when a whole refresh has had time to fail. */

@@ -149,19 +149,18 @@ final class LeadScenarios {
     }
 
     private void walk(Walk walk) throws Exception {
-        List<Worker> candidates = run.workers("candidate", 6);
-        Deque<Worker> notStarted = new ArrayDeque<>(candidates);
+        Deque<Worker> notStarted = new ArrayDeque<>(run.workers("candidate", 6));
         join(notStarted.remove());
-        for (Worker candidate : candidates) {
-            walk.action("{0} crashes, and its session ends", () -> crash(candidate), candidate.name())
-                    .when(() -> living.contains(candidate) && living.size() > 1);
-        }
-        walk.action("another candidate starts", () -> launch(notStarted.remove()))
+        walk.actionOnOneOf("{0} crashes, and its session ends", () -> living, this::crash)
+                .when(() -> living.size() > 1);
+        walk.action("another candidate starts", () -> {
+                    Worker candidate = notStarted.remove();
+                    launch(candidate);
+                    walk.awaitRequest(candidate);
+                })
                 .when(() -> !notStarted.isEmpty())
                 .weight(2);
-        walk.spacing(3)
-                .busyWhile(() -> living.stream().anyMatch(each -> run.requests(each).isEmpty()))
-                .run(STEPS, this::awaitOneLeader);
+        walk.spacing(1, 2, 3).run(STEPS, this::awaitOneLeader);
     }
 
     private void awaitStepDown(Worker old) throws Exception {

@@ -162,7 +162,7 @@ final class GroupScenarios {
                 first, second, new Member(run, path, "cache1", expected), new Member(run, path, "cache2", expected));
         start(first, second);
         members.forEach(member -> member.declareActions(walk));
-        walk.spacing(4).run(STEPS, () -> {
+        walk.spacing(1, 2, 4).run(STEPS, () -> {
             for (Member member : members) {
                 member.finishAction();
             }
