@@ -38,8 +38,7 @@ public final class Discovery extends Exercise {
                         OFFLINE_DROPPED.holdsWhen(
                                 "servers go offline",
                                 run -> new DiscoverScenarios(run).serversGoOffline(),
-                                run -> new DiscoverScenarios(run).serverGoesOfflineAtTheStart(),
-                                run -> new DiscoverScenarios(run).newServerGoesOffline()),
+                                run -> new DiscoverScenarios(run).serverGoesOfflineAtTheStart()),
                         LIST_SURVIVES
                                 .holdsWhen(
                                         "ZooKeeper is unreachable",
@@ -54,7 +53,8 @@ public final class Discovery extends Exercise {
                                 .budget(12),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new DiscoverScenarios(run).nothingChanges())
-                                .startedEarly())
+                                .startedEarly(),
+                        OFFLINE_DROPPED.holdsInWalks("events happen in a random order", (run, walk) -> new DiscoverScenarios(run).walk(walk)))
                 .onFailure("pick(…)", "Repeated calls of pick() did not return exactly the servers that are online.")
                 .onFailure(
                         "pick() uses the last known list {0}",
