@@ -87,6 +87,20 @@ public final class Disturbance {
         return of(new Effect(Sentence.of(description, arguments), action, Effect.Kind.CHANGE));
     }
 
+    /**
+     * Like {@link #change}, and a synchronous ZooKeeper call returns only after the client's event thread has handled the resulting
+     * events. It returns earlier if a watcher blocks, and after 3 s at the latest. Call {@link Worker#prepare} first.
+     */
+    public static Disturbance earlyWatcher(Worker worker, String description, Trial.Action action, Object... arguments) {
+        return change(
+                "{0}, and a watcher can run before this call returns",
+                () -> {
+                    action.run();
+                    worker.delayReturn();
+                },
+                Message.of(description, arguments));
+    }
+
     /** One of two interleaved workers pauses, and the action lets the other one run. */
     static Disturbance pause(Worker paused, Worker other, Trial.Action action) {
         return of(new Effect(

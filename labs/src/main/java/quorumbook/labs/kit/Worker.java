@@ -248,6 +248,10 @@ public final class Worker implements AutoCloseable {
         return program.isPresent() ? program.get().kafkaClients() : List.of();
     }
 
+    void delayReturn() {
+        program.ifPresent(Program::delayReturn);
+    }
+
     long requestCount() {
         return proxy.links().requests();
     }

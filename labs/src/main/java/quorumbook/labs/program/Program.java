@@ -42,6 +42,12 @@ public interface Program extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * Makes the synchronous ZooKeeper call that gets the next reply return only after the client's watchers have run. Only an instance
+     * in a {@link SharedJvm} does this.
+     */
+    default void delayReturn() {}
+
     /** Kills its JVM by SIGKILL; returns when the process is gone. */
     void kill() throws InterruptedException;
 

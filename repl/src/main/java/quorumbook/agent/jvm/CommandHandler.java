@@ -66,6 +66,10 @@ final class CommandHandler {
                 case OPEN_LOG -> WorkerLogs.openForJvm();
                 case CALL_INSTANCE -> InstanceCommands.call(in);
                 case STOP_INSTANCE -> InstanceCommands.stop(in);
+                case DELAY_RETURN -> {
+                    Workers.delayReturn(in.readInt());
+                    yield Payload.done();
+                }
                 case CLOSE -> {
                     Given.close();
                     yield Payload.done();

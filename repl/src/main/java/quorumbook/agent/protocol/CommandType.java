@@ -27,5 +27,7 @@ public enum CommandType {
     /** Stop an instance: its id. */
     STOP_INSTANCE,
     /** Replace all classes that javac compiled from source files: the operands of {@link #LOAD}. */
-    LOAD_SOURCES
+    LOAD_SOURCES,
+    /** Delay the ZooKeeper call that gets an instance's next reply, until its watchers have run: its id. */
+    DELAY_RETURN
 }

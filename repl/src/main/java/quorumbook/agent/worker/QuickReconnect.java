@@ -42,7 +42,8 @@ final class QuickReconnect implements HostProvider {
                 HostProvider proxies = new StaticHostProvider(
                         new ConnectStringParser(owner.environment().connectString()).getServerAddresses());
                 provider.set(client, new QuickReconnect(proxies, field(sendThread.getClass(), "isFirstConnect")));
-                owner.log().requests().install(client);
+                DelayedReturn delay = DelayedReturn.install(client, owner.delayRequested());
+                owner.log().requests().install(client, delay::queued);
                 Field closing = field(ClientCnxn.class, "closing");
                 owner.onStop(() -> {
                     // Otherwise the client announces an expiry, and Curator opens another one.
@@ -61,7 +62,7 @@ final class QuickReconnect implements HostProvider {
         return field;
     }
 
-    private static void setTrue(Field flag, Object owner) {
+    static void setTrue(Field flag, Object owner) {
         try {
             flag.setBoolean(owner, true);
         } catch (IllegalAccessException e) {

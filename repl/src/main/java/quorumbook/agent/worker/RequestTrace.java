@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingDeque;
+import java.util.function.Consumer;
 import org.apache.zookeeper.proto.GetEphemeralsRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class RequestTrace {
     private boolean incomplete;
 
     /** Call it on the client's send thread, which is the only one that takes from the queue. */
-    void install(Object client) throws ReflectiveOperationException {
+    void install(Object client, Consumer<Object> onQueued) throws ReflectiveOperationException {
         Field queue = QuickReconnect.field(client.getClass(), "outgoingQueue");
         Object socket = read(Thread.currentThread(), "clientCnxnSocket");
         Field queueOfSocket =
@@ -37,7 +38,7 @@ final class RequestTrace {
         Collection<?> original = (Collection<?>) queue.get(client);
         // ClientCnxn.queuePacket holds this lock, and reads the field again inside it.
         synchronized (original) {
-            TracingQueue tracing = new TracingQueue();
+            TracingQueue tracing = new TracingQueue(onQueued);
             original.forEach(tracing::add);
             queueOfSocket.set(socket, tracing);
             queue.set(client, tracing);
@@ -85,9 +86,16 @@ final class RequestTrace {
     private final class TracingQueue extends LinkedBlockingDeque<Object> {
         private static final long serialVersionUID = 1L;
 
+        private final transient Consumer<Object> onQueued;
+
+        TracingQueue(Consumer<Object> onQueued) {
+            this.onQueued = onQueued;
+        }
+
         @Override
         public boolean add(Object packet) {
             queued(packet);
+            onQueued.accept(packet);
             return super.add(packet);
         }
     }

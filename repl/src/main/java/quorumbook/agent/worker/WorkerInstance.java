@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import quorumbook.agent.protocol.Environment;
 import quorumbook.agent.thread.Daemons;
@@ -25,6 +26,7 @@ public final class WorkerInstance {
     private final ThreadGroup threads;
 
     private final List<Runnable> cleanUps = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean delayRequested = new AtomicBoolean();
     private volatile List<String> arguments = List.of();
     private volatile boolean stopped;
 
@@ -115,6 +117,10 @@ public final class WorkerInstance {
 
     Environment environment() {
         return environment;
+    }
+
+    AtomicBoolean delayRequested() {
+        return delayRequested;
     }
 
     WorkerLog log() {

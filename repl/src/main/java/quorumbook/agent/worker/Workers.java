@@ -34,6 +34,12 @@ public final class Workers {
         Optional.ofNullable(INSTANCES.remove(id)).ifPresent(WorkerInstance::stop);
     }
 
+    /** See {@link DelayedReturn}. */
+    public static void delayReturn(int id) {
+        Optional.ofNullable(INSTANCES.get(id))
+                .ifPresent(instance -> instance.delayRequested().set(true));
+    }
+
     static boolean hostsInstances() {
         return hostsInstances;
     }

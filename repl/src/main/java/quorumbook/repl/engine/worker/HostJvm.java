@@ -100,6 +100,10 @@ final class HostJvm {
                 .ifPresent(reply -> route(call.instance(), worker -> worker.ended(reply)));
     }
 
+    synchronized void delayReturn(int id) {
+        send(Payload.of(CommandType.DELAY_RETURN, out -> out.writeInt(id)));
+    }
+
     synchronized void stop(int id) {
         if (workers.remove(id) != null) {
             send(Payload.of(CommandType.STOP_INSTANCE, out -> out.writeInt(id)));

@@ -77,6 +77,11 @@ final class HostedWorker extends Worker {
     }
 
     @Override
+    public void delayReturn() {
+        host.delayReturn(id);
+    }
+
+    @Override
     public long pid() {
         return host.jvm().pid();
     }

@@ -1,0 +1,161 @@
+package quorumbook.agent.worker;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.zookeeper.AsyncCallback;
+import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetWatches;
+import quorumbook.agent.thread.Daemons;
+
+/**
+ * Delays the return of a synchronous ZooKeeper call until the client's watchers have run, as a thread scheduler may. The caller waits
+ * for its packet, so the client is given a copy to finish, and the original is finished later.
+ */
+final class DelayedReturn {
+    private static final Duration MAX_DELAY = Duration.ofSeconds(3);
+    private static final long SAMPLE_MILLIS = 10;
+
+    /** A thread's state and its stack are not read at the same moment, so one sample can mislead. */
+    private static final int BLOCKED_SAMPLES = 3;
+
+    private static final Pattern WAITING_CODE =
+            Pattern.compile("java\\.lang\\.(Object|Thread)|(java\\.util\\.concurrent|jdk\\.internal\\.misc)\\..*");
+
+    /** These wait for a class, a reply or the lab, and never for the delayed thread. */
+    private static final Pattern PLATFORM_CODE =
+            Pattern.compile("(java\\.|jdk\\.|org\\.apache\\.zookeeper\\.ClientCnxn|quorumbook\\.agent\\.).*");
+
+    private final ClientCnxn client;
+    private final Thread eventThread;
+    private volatile Object lastPacketOfEventThread = new Object();
+
+    private DelayedReturn(ClientCnxn client, Thread eventThread) {
+        this.client = client;
+        this.eventThread = eventThread;
+    }
+
+    /**
+     * Call it on the client's send thread, before it connects.
+     *
+     * @param requested whether to delay the call that gets the next reply; that reply clears it
+     */
+    static DelayedReturn install(ClientCnxn client, AtomicBoolean requested) throws ReflectiveOperationException {
+        DelayedReturn delay = new DelayedReturn(
+                client, (Thread) QuickReconnect.field(ClientCnxn.class, "eventThread").get(client));
+        QuickReconnect.field(ClientCnxn.class, "pendingQueue").set(client, new ArrayDeque<Object>() {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public Object remove() {
+                Object packet = super.remove();
+                return requested.getAndSet(false) ? delay.substitute(packet) : packet;
+            }
+        });
+        return delay;
+    }
+
+    /** Call it on the thread that queues the packet. */
+    void queued(Object packet) {
+        if (eventThread.equals(Thread.currentThread())) {
+            lastPacketOfEventThread = packet;
+        }
+    }
+
+    /** No watcher can overtake an asynchronous call's callback, or a call of the event thread. */
+    private Object substitute(Object packet) {
+        Object last = lastPacketOfEventThread;
+        try {
+            if (packet.equals(last) || QuickReconnect.field(packet.getClass(), "cb").get(packet) != null) {
+                return packet;
+            }
+            Object copy = copyOf(packet);
+            Field finished = QuickReconnect.field(packet.getClass(), "finished");
+            Daemons.start("quorumbook-delayed-return", () -> finishLater(packet, copy, finished, last));
+            return copy;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("DelayedReturn does not fit this version of ZooKeeper's client.", e);
+        }
+    }
+
+    /** The copy shares the objects that receive the reply. */
+    private static Object copyOf(Object packet) throws ReflectiveOperationException {
+        Constructor<?> constructor = packet.getClass().getDeclaredConstructors()[0];
+        constructor.setAccessible(true);
+        Object copy = constructor.newInstance(new Object[constructor.getParameterCount()]);
+        for (Field field : packet.getClass().getDeclaredFields()) {
+            field.setAccessible(true);
+            field.set(copy, field.get(packet));
+        }
+        return copy;
+    }
+
+    private void finishLater(Object packet, Object copy, Field finished, Object lastBeforeReply) {
+        try {
+            synchronized (copy) {
+                while (!finished.getBoolean(copy)) {
+                    copy.wait();
+                }
+            }
+            awaitWatchers(lastBeforeReply);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            synchronized (packet) {
+                QuickReconnect.setTrue(finished, packet);
+                packet.notifyAll();
+            }
+        }
+    }
+
+    /** Also waits for the callbacks of the requests that the watchers send. */
+    private void awaitWatchers(Object lastBeforeReply) throws InterruptedException {
+        long deadline = System.nanoTime() + MAX_DELAY.toNanos();
+        Object last = lastBeforeReply;
+        while (awaitEarlierEvents(deadline) && !last.equals(lastPacketOfEventThread)) {
+            last = lastPacketOfEventThread;
+        }
+    }
+
+    /**
+     * Sends an empty setWatches, which changes nothing and which the proxy does not count. Its callback runs after all events that the
+     * server has sent so far. Returns false if it gives up waiting for that.
+     */
+    private boolean awaitEarlierEvents(long deadline) throws InterruptedException {
+        CountDownLatch handled = new CountDownLatch(1);
+        AsyncCallback.VoidCallback callback = (code, path, context) -> handled.countDown();
+        RequestHeader header = new RequestHeader(0, ZooDefs.OpCode.setWatches);
+        SetWatches none = new SetWatches(0, List.of(), List.of(), List.of());
+        client.queuePacket(header, new ReplyHeader(), none, null, callback, null, null, null, null);
+        int blocked = 0;
+        while (blocked < BLOCKED_SAMPLES && deadline - System.nanoTime() > 0) {
+            if (handled.await(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+            blocked = isWatcherBlocked() ? blocked + 1 : 0;
+        }
+        return false;
+    }
+
+    /** A right program may make its watcher wait for the delayed thread, for example with a lock. */
+    private boolean isWatcherBlocked() {
+        return eventThread.getState() != Thread.State.RUNNABLE
+                && Stream.of(eventThread.getStackTrace())
+                        .map(StackTraceElement::getClassName)
+                        .dropWhile(WAITING_CODE.asMatchPredicate())
+                        .limit(1)
+                        .noneMatch(PLATFORM_CODE.asMatchPredicate());
+    }
+}
