@@ -26,7 +26,6 @@ void work(String lock) throws Exception {
         if (place == 0) break;
         Stat before = zk.exists(lock + "/" + queue.get(place - 1), event -> { synchronized (monitor) { monitor.notifyAll(); } });
         if (before != null) {
-            System.out.println(me + " waits for " + queue.get(place - 1));
             synchronized (monitor) { monitor.wait(); }
         }
     }

@@ -93,12 +93,12 @@ public final class Disturbance {
      */
     public static Disturbance earlyWatcher(Worker worker, String description, Trial.Action action, Object... arguments) {
         return change(
-                "{0}, and a watcher can run before this call returns",
+                description,
                 () -> {
                     action.run();
                     worker.delayReturn();
                 },
-                Message.of(description, arguments));
+                arguments);
     }
 
     /** One of two interleaved workers pauses, and the action lets the other one run. */

@@ -2,13 +2,18 @@ package quorumbook.labs.kit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Transaction;
+import org.apache.zookeeper.ZooDefs;
 
 /** Changes a subtree as the lab, and remembers what it holds. A program that copies the subtree is compared with that. */
 public final class Model {
+    private static final List<String> WALK_VALUES = List.of("x", "y", "z");
+
     private final Trial trial;
     private final String root;
     private final SortedMap<String, String> contents = new TreeMap<>();
@@ -59,6 +64,44 @@ public final class Model {
         while (!contents.isEmpty()) {
             remove(contents.lastKey());
         }
+    }
+
+    /** Deletes the znode and creates it with a new value and version 0. It uses one transaction, so no read finds it missing. */
+    public synchronized void recreate(String name) throws KeeperException, InterruptedException {
+        String value = Integer.toString(++lastValue);
+        Transaction both = trial.bench().zooKeeper().transaction();
+        if (contents.put(name, value) != null) {
+            trial.describe("another client deletes {0}", name);
+            both.delete(path(name), -1);
+        }
+        trial.describe("another client creates {0} with the value {1}", name, value);
+        both.create(path(name), value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
+                .commit();
+    }
+
+    /** Lets the walk create, set and delete these znodes. It uses three values, so that earlier states come back. */
+    public void declareChanges(Walk walk, String... names) {
+        for (String name : names) {
+            String parent = name.substring(0, Math.max(0, name.lastIndexOf('/')));
+            for (String value : WALK_VALUES) {
+                walk.action("another client creates {0} with the value {1}", () -> put(name, value), name, value)
+                        .when(() -> !has(name) && (parent.isEmpty() || has(parent)))
+                        .weight(4)
+                        .describesItself();
+                walk.action("another client sets {0} to {1}", () -> put(name, value), name, value)
+                        .when(() -> has(name))
+                        .weight(2)
+                        .describesItself();
+            }
+            walk.action("another client deletes {0}", () -> remove(name), name)
+                    .when(() -> has(name) && contents().keySet().stream().noneMatch(each -> each.startsWith(name + "/")))
+                    .weight(4)
+                    .describesItself();
+        }
+    }
+
+    private synchronized boolean has(String name) {
+        return contents.containsKey(name);
     }
 
     /** The value of each descendant, by its relative path. */

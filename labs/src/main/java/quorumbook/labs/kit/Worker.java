@@ -19,6 +19,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Sentence;
 import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
@@ -249,6 +250,8 @@ public final class Worker implements AutoCloseable {
     }
 
     void delayReturn() {
+        Sentence step = Sentence.of("the calling thread is delayed, so a watcher can run first");
+        trial.record(at -> new Event.Intervened(at, Event.Intervention.DISTURBANCE, step));
         program.ifPresent(Program::delayReturn);
     }
 

@@ -2,10 +2,13 @@ package quorumbook.labs.zookeeper.configuration;
 
 import static quorumbook.labs.kit.Disturbance.change;
 import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.earlyWatcher;
 import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,12 +21,17 @@ import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.ReportOrder;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for publishers and followers. The learner chooses the data's layout, so only their program reads and writes it. */
 final class ConfigScenarios {
     private static final String CONFIG = "config";
     private static final int LOSSES = 6;
+    private static final int WALK_STEPS = 12;
+
+    /** The call for each new revision number has to be compiled. */
+    private static final int WALK_REVISIONS = 6;
 
     private final Case run;
     private final String path;
@@ -33,6 +41,9 @@ final class ConfigScenarios {
 
     /** The settings of each revision, as text. */
     private final List<String> published = new CopyOnWriteArrayList<>();
+
+    /** In a walk, the publishers that compete for the next revision, with their settings. */
+    private final Map<Worker, Map<String, String>> competing = new LinkedHashMap<>();
 
     ConfigScenarios(Case run) throws Exception {
         this.run = run;
@@ -96,8 +107,7 @@ final class ConfigScenarios {
         start();
         run.interleave(publisher, publication(2, settings(2)), other, publication(2, settings(3)));
         List<String> results = List.of(publisher.awaitReturn(), other.awaitReturn());
-        run.expect(
-                Collections.frequency(results, "true") == 1, "exactly one of them gets true", "they got {0}", results);
+        expectOneWinner(results);
         then(() -> published.add(settings(2 + results.indexOf("true")).toString()));
     }
 
@@ -144,6 +154,56 @@ final class ConfigScenarios {
         run.charge(Configuration.REACHES_ALL, () -> then(this::publish));
     }
 
+    void watcherRunsFirst() throws Exception {
+        run.disturb(follower, earlyWatcher(follower, "the next revision is published", this::publish));
+        start();
+        run.stopDisturbing();
+        then(() -> run.pauseForProgram(Idle.MOMENT, "the delayed thread reports"));
+    }
+
+    void randomEvents(Walk walk) throws Exception {
+        start();
+        for (Worker each : List.of(publisher, run.worker("publisher 2").prepare())) {
+            walk.action("{0} starts to publish the next revision", () -> compete(each), each.name())
+                    .when(() -> published.size() < WALK_REVISIONS && (!competing.containsKey(each) || haveAllEnded()))
+                    .weight(5);
+        }
+        walk.fault(follower, lostRequest().on(RequestKind.READ));
+        walk.fault(follower, lostReply().on(RequestKind.READ));
+        walk.alsoAtReports(CONFIG).spacing(3).run(WALK_STEPS, () -> then(this::awaitWinner));
+    }
+
+    private void compete(Worker worker) throws Exception {
+        if (haveAllEnded()) {
+            awaitWinner();
+        }
+        int revision = published.size() + 1;
+        Map<String, String> settings = settings(revision + 30 * competing.size());
+        competing.put(worker, settings);
+        worker.start(publication(revision, settings));
+    }
+
+    private boolean haveAllEnded() {
+        return competing.keySet().stream().allMatch(worker -> worker.end().isPresent());
+    }
+
+    private void awaitWinner() throws Exception {
+        if (competing.isEmpty()) {
+            return;
+        }
+        List<String> results = new ArrayList<>();
+        for (Worker worker : competing.keySet()) {
+            results.add(worker.awaitReturn());
+        }
+        if (results.size() == 1) {
+            expectAccepted(published.size() + 1, results.get(0));
+        } else {
+            run.charge(Configuration.PUBLISHED_ONCE, () -> expectOneWinner(results));
+        }
+        published.add(List.copyOf(competing.values()).get(results.indexOf("true")).toString());
+        competing.clear();
+    }
+
     private void followRevisions() throws Exception {
         start();
         then(this::publish);
@@ -183,7 +243,15 @@ final class ConfigScenarios {
     private void publish(Worker worker, Map<String, String> settings) throws Exception {
         published.add(settings.toString());
         int revision = published.size();
-        String result = worker.call(publication(revision, settings));
+        expectAccepted(revision, worker.call(publication(revision, settings)));
+    }
+
+    private void expectOneWinner(List<String> results) {
+        run.expect(
+                Collections.frequency(results, "true") == 1, "exactly one of them gets true", "they got {0}", results);
+    }
+
+    private void expectAccepted(int revision, String result) {
         run.expect(
                 result.equals("true"),
                 "publish accepts revision {0} after revision {1}",

@@ -11,7 +11,7 @@ public final class Configuration extends Exercise {
     static final Claim ONLY_PUBLISHED = Claim.of(
                     "only-published-revisions", "a follower never uses settings that nobody published")
             .after(REACHES_ALL);
-    private static final Claim PUBLISHED_ONCE = Claim.of(
+    static final Claim PUBLISHED_ONCE = Claim.of(
                     "stale-publisher-is-refused", "a revision is published once, and only after the one before it")
             .after(REACHES_ALL);
     private static final Claim CATCHES_UP = Claim.of(
@@ -52,7 +52,12 @@ public final class Configuration extends Exercise {
                                 .budget(12),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new ConfigScenarios(run).nothingChanges())
-                                .startedEarly()));
+                                .startedEarly(),
+                        REACHES_ALL.holdsWhen("a watcher runs before a call returns", run -> new ConfigScenarios(run).watcherRunsFirst())
+                                .budget(6)
+                                .addedLater(),
+                        REACHES_ALL.holdsInWalks("events happen in a random order", (run, walk) -> new ConfigScenarios(run).randomEvents(walk))
+                                .budget(4)));
     }
 
     private static Builder withHeadlines(Builder exercise) {

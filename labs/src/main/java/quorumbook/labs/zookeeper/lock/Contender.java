@@ -52,6 +52,13 @@ final class Contender {
                         request.operation().equals("multi") || request.path().startsWith(queue.path() + "/"));
     }
 
+    List<Disturbance> lostCreates() {
+        return List.of(
+                lostCreate("the connection is lost, and this reply never arrives", () -> {}),
+                lostCreate("the connection is lost, and this request never arrives", () -> {})
+                        .beforeRequest());
+    }
+
     /** Earlier searches have passed without a lost create, so any mistake after one is a mistake in the recovery. */
     private void charge(Claim claim, Trial.Action action) throws Exception {
         run.charge(lostACreate ? Lock.RECOVERS : claim, action);

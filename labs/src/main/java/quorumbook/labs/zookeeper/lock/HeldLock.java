@@ -1,7 +1,7 @@
 package quorumbook.labs.zookeeper.lock;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 import quorumbook.labs.kit.Case;
 
 /**
@@ -16,7 +16,7 @@ final class HeldLock {
     private final Case run;
 
     // Guarded by this.
-    private final Deque<String> waiting = new ArrayDeque<>();
+    private final List<String> waiting = new ArrayList<>();
     private String firstZnode = "";
     private boolean firstCrashed;
 
@@ -38,7 +38,7 @@ final class HeldLock {
     }
 
     synchronized void addWaiter() throws Exception {
-        waiting.push(queue.add(firstZnode));
+        waiting.add(queue.add(firstZnode));
     }
 
     /** The new znode stays until the case ends. */
@@ -53,11 +53,28 @@ final class HeldLock {
     /** The last of the lab's waiters leaves. If there is none, the holder crashes. */
     synchronized void removeLast() throws Exception {
         if (!waiting.isEmpty()) {
-            queue.remove(waiting.pop());
+            queue.remove(waiting.remove(waiting.size() - 1));
         } else if (!firstCrashed) {
-            firstCrashed = true;
-            first.worker().crash();
+            crashFirst();
         }
+    }
+
+    synchronized void crashFirst() throws Exception {
+        firstCrashed = true;
+        first.worker().crash();
+    }
+
+    synchronized boolean hasFirstCrashed() {
+        return firstCrashed;
+    }
+
+    synchronized int waiters() {
+        return waiting.size();
+    }
+
+    synchronized void removeWaiter(int index) throws Exception {
+        String znode = waiting.remove(index);
+        run.faultStep("the client with {0} leaves the queue", () -> queue.remove(znode), LockQueue.abbreviated(znode));
     }
 
     void predecessorCrashes() throws Exception {

@@ -53,7 +53,12 @@ public final class Lock extends Exercise {
                                         LockScenarios::holderIsCutOff,
                                         LockScenarios::holderLosesItsZnode,
                                         LockScenarios::secondHolderExpires)
-                                .startedEarly()));
+                                .startedEarly(),
+                        FOLLOWS.holdsWhen("a watcher runs before a call returns", LockScenarios::watcherRunsFirst)
+                                .budget(6)
+                                .addedLater(),
+                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new LockWalk(run).play(walk))
+                                .budget(6)));
     }
 
     private static Builder withHeadlines(Builder exercise) {

@@ -7,6 +7,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Polling;
+import quorumbook.labs.kit.Worker;
 
 /** What happens to the copies while they join the queue, wait, and hold the lock. */
 final class LockScenarios {
@@ -55,6 +56,17 @@ final class LockScenarios {
         finish(run, lock);
     }
 
+    static void watcherRunsFirst(Case run) throws Exception {
+        HeldLock lock = HeldLock.withWaiters(run, 1);
+        Worker worker = lock.second.worker();
+        run.disturb(
+                worker,
+                Disturbance.earlyWatcher(worker, "the predecessor of copy 2 crashes", lock::removeLast)
+                        .where(request -> request.watch() || !worker.watches().isEmpty()));
+        lock.second.start();
+        finish(run, lock);
+    }
+
     static void lostCreateInAQueue(Case run) throws Exception {
         HeldLock lock = HeldLock.withWaiters(run, 1);
         Contender copy = lock.second;
@@ -74,11 +86,7 @@ final class LockScenarios {
 
     static void lostCreateAlone(Case run) throws Exception {
         Contender copy = new Contender(run, LockQueue.create(run), "copy 1");
-        run.disturb(
-                copy.worker(),
-                copy.lostCreate("the connection is lost, and this reply never arrives", () -> {}),
-                copy.lostCreate("the connection is lost, and this request never arrives", () -> {})
-                        .beforeRequest());
+        run.disturb(copy.worker(), copy.lostCreates().toArray(Disturbance[]::new));
         workAlone(run, copy);
     }
 

@@ -2,19 +2,24 @@ package quorumbook.labs.zookeeper.missedevents;
 
 import static quorumbook.labs.kit.Disturbance.change;
 import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.earlyWatcher;
 import static quorumbook.labs.kit.Disturbance.expiry;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Model;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for the learner's {@code mirror}. After each change its last report must match the tree. */
 final class MirrorScenarios {
+    private static final int WALK_STEPS = 20;
+
     private final Case run;
     private final Model stock;
     private final Worker worker;
@@ -32,7 +37,7 @@ final class MirrorScenarios {
                 change("another client sets apples", () -> stock.putAll("apples")),
                 change("another client deletes apples", () -> stock.remove("apples")),
                 change("another client deletes pears", () -> stock.remove("pears")),
-                change("another client deletes apples and creates it again", () -> recreate("apples")));
+                change("another client deletes apples and creates it again", () -> stock.recreate("apples")));
     }
 
     void lostReads() throws Exception {
@@ -41,8 +46,10 @@ final class MirrorScenarios {
                 disconnection("this reply is lost, and children change before the client reconnects", this::changeAll));
     }
 
+    /** The first change leaves all names and versions as they were, and no other change makes the program report. */
     void disconnectionWhileIdle() throws Exception {
         start();
+        then(() -> worker.cutOff(() -> stock.recreate("apples")));
         then(() -> worker.cutOff(this::changeAll));
         expectEveryWatch();
     }
@@ -70,6 +77,24 @@ final class MirrorScenarios {
         expectEveryWatch();
     }
 
+    void watcherRunsFirst() throws Exception {
+        run.disturb(worker.prepare(), earlyWatcher(worker, "children change", this::changeAll));
+        start();
+        run.stopDisturbing();
+        then(() -> run.pauseForProgram(Idle.MOMENT, "the delayed thread reports"));
+    }
+
+    void randomEvents(Walk walk) throws Exception {
+        start();
+        stock.declareChanges(walk, "apples", "pears", "plums");
+        walk.fault(worker, lostRequest());
+        walk.fault(worker, expiry(worker));
+        walk.spacing(4).run(WALK_STEPS, () -> run.charge(
+                run.wasDisconnected() ? MissedEvents.CATCHES_UP : MissedEvents.FOLLOWS,
+                () -> run.converge(worker, "mirror", stock::contents)));
+        expectEveryWatch();
+    }
+
     private void follow(Disturbance... disturbances) throws Exception {
         run.disturb(worker, disturbances);
         start();
@@ -86,6 +111,7 @@ final class MirrorScenarios {
             then(() -> stock.putAll(name));
         }
         then(() -> stock.putAll("limes"));
+        then(() -> stock.recreate("limes"));
         then(stock::clear);
     }
 
@@ -102,11 +128,6 @@ final class MirrorScenarios {
     private void changeAll() throws Exception {
         stock.remove("pears");
         stock.putAll("dates");
-        recreate("apples");
-    }
-
-    private void recreate(String name) throws Exception {
-        stock.remove(name);
-        stock.putAll(name);
+        stock.recreate("apples");
     }
 }

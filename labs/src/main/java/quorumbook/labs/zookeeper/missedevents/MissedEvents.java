@@ -54,10 +54,10 @@ public final class MissedEvents extends Exercise {
             "child-was-predicted",
             "you predicted the events of a child that came and went",
             e -> predicted(e, CHILD, "the list is the same, but the parent's pZxid has grown"));
-    private static final Claim FOLLOWS = Claim.of(
+    static final Claim FOLLOWS = Claim.of(
                     "mirror-follows-changes", "the mirror follows new, changed and deleted children")
             .calling("mirror(String path)");
-    private static final Claim CATCHES_UP = Claim.of(
+    static final Claim CATCHES_UP = Claim.of(
                     "mirror-catches-up", "the mirror catches up after a lost connection")
             .after(FOLLOWS);
     private static final Claim SURVIVES_EXPIRY = Claim.of(
@@ -99,7 +99,12 @@ public final class MissedEvents extends Exercise {
                                 .budget(9),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new MirrorScenarios(run).nothingChanges())
-                                .startedEarly())
+                                .startedEarly(),
+                        FOLLOWS.holdsWhen("a watcher runs before a call returns", run -> new MirrorScenarios(run).watcherRunsFirst())
+                                .budget(6)
+                                .addedLater(),
+                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new MirrorScenarios(run).randomEvents(walk))
+                                .budget(6))
                 .onFailure(
                         "the last report(\"mirror\", …)",
                         "Your mirror did not report the current children with their values."));

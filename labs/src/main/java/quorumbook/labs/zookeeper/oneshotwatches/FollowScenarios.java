@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.oneshotwatches;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static quorumbook.labs.kit.Disturbance.change;
+import static quorumbook.labs.kit.Disturbance.earlyWatcher;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,6 +14,7 @@ import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.ReportOrder;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.SessionProbe;
 
@@ -20,6 +22,7 @@ import quorumbook.labs.probe.SessionProbe;
 final class FollowScenarios {
     private static final String VALUE = "value";
     private static final int BURSTS = 45;
+    private static final int WALK_STEPS = 15;
 
     /** Enough to use up the ten extra requests, with one request too many for each change. */
     private static final int SINGLE_WRITES = 16;
@@ -74,6 +77,17 @@ final class FollowScenarios {
             expectTheRules();
         }
         then(run::settle);
+    }
+
+    void watcherRunsFirst() throws Exception {
+        run.disturb(worker, earlyWatcher(worker, "another client sets a new value", this::write));
+        follow();
+    }
+
+    void randomEvents(Walk walk) throws Exception {
+        start();
+        walk.action("another client sets a new value", () -> burst(1)).describesItself();
+        walk.alsoAtReports(VALUE).spacing(2).run(WALK_STEPS, () -> then(() -> {}));
     }
 
     private void follow() throws Exception {

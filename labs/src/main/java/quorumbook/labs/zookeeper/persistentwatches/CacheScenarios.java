@@ -3,6 +3,8 @@ package quorumbook.labs.zookeeper.persistentwatches;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static quorumbook.labs.kit.Disturbance.change;
 import static quorumbook.labs.kit.Disturbance.disconnection;
+import static quorumbook.labs.kit.Disturbance.earlyWatcher;
+import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
 import java.util.List;
@@ -19,12 +21,14 @@ import quorumbook.labs.kit.Model;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.ReportOrder;
 import quorumbook.labs.kit.Trial;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
 /** The scenarios for the learner's cache. After each change its last report must match the tree. */
 final class CacheScenarios {
     private static final String CACHE = "cache";
     private static final int CHANGES_AFTER_THE_STOP = 6;
+    private static final int WALK_STEPS = 20;
 
     private final Case run;
     private final Model site;
@@ -76,6 +80,7 @@ final class CacheScenarios {
 
     void disconnectionWhileIdle() throws Exception {
         start();
+        then(() -> worker.cutOff(() -> site.recreate("eu/rack1")));
         then(() -> worker.cutOff(() -> site.putAll("eu/rack1", "us", "us/rack2")));
         then(() -> worker.cutOff(() -> site.remove("eu/rack1")));
         then(() -> site.putAll("us/rack2"));
@@ -129,6 +134,25 @@ final class CacheScenarios {
         start();
         then(run::stopDisturbing);
         ReportOrder.expectFixed(run, worker, CACHE);
+    }
+
+    void watcherRunsFirst() throws Exception {
+        run.disturb(
+                worker.prepare(),
+                earlyWatcher(worker, "another client writes eu and eu/rack1", () -> site.putAll("eu", "eu/rack1")));
+        start();
+        then(run::stopDisturbing);
+    }
+
+    void randomEvents(Walk walk) throws Exception {
+        start();
+        site.declareChanges(walk, "eu", "eu/rack1", "eu/rack1/db", "eu/rack10");
+        walk.fault(worker, lostRequest().on(RequestKind.READ));
+        walk.fault(worker, lostReply().on(RequestKind.READ));
+        walk.spacing(4).run(WALK_STEPS, () -> run.charge(
+                run.wasDisconnected() ? PersistentWatches.RELOADS : PersistentWatches.FOLLOWS,
+                () -> run.converge(worker, CACHE, site::contents)));
+        expectOneWatch();
     }
 
     private Disturbance update() {

@@ -11,7 +11,7 @@ public final class PersistentWatches extends Exercise {
             .after(FOLLOWS);
     static final Claim NO_POLLING = Claim.of("cache-does-not-poll", "the cache waits for its watch and does not poll")
             .after(FOLLOWS);
-    private static final Claim RELOADS = Claim.of(
+    static final Claim RELOADS = Claim.of(
                     "cache-reloads-after-a-disconnection", "the cache catches up after a disconnection")
             .after(FOLLOWS);
     private static final Claim STOPS = Claim.of("stopped-cache-is-silent", "a stopped cache reads nothing more")
@@ -47,7 +47,12 @@ public final class PersistentWatches extends Exercise {
                         NO_GAP.holdsWhen(
                                 "a znode changes while the cache loads",
                                 run -> new CacheScenarios(run).changesWhileLoading(),
-                                run -> new CacheScenarios(run).changeDuringFirstReport())));
+                                run -> new CacheScenarios(run).changeDuringFirstReport()),
+                        NO_GAP.holdsWhen("a watcher runs before a call returns", run -> new CacheScenarios(run).watcherRunsFirst())
+                                .budget(9)
+                                .addedLater(),
+                        RELOADS.holdsInWalks("events happen in a random order", (run, walk) -> new CacheScenarios(run).randomEvents(walk))
+                                .budget(6)));
     }
 
     private static Builder withHeadlines(Builder exercise) {

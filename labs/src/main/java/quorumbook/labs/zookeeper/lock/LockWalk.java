@@ -1,0 +1,56 @@
+package quorumbook.labs.zookeeper.lock;
+
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.Walk;
+
+/** Other clients join and leave the queue at random, while copy 2 joins it and waits. */
+final class LockWalk {
+    private static final int STEPS = 14;
+    private static final int MAX_WAITERS = 4;
+
+    private final Case run;
+    private final HeldLock lock;
+    private final Contender copy;
+    private boolean started;
+
+    LockWalk(Case run) throws Exception {
+        this.run = run;
+        this.lock = HeldLock.withWaiters(run, 2);
+        this.copy = lock.second;
+    }
+
+    void play(Walk walk) throws Exception {
+        copy.worker().prepare();
+        walk.action("{0} starts", this::start, copy.worker().name())
+                .when(() -> !started)
+                .weight(6);
+        copy.lostCreates().forEach(loss -> walk.fault(copy.worker(), loss).when(() -> !started));
+        walk.action("another client joins the queue", lock::addWaiter)
+                .when(() -> lock.waiters() < MAX_WAITERS)
+                .weight(3);
+        for (int number = 1; number <= MAX_WAITERS; number++) {
+            int index = number - 1;
+            walk.action("the client with {0} leaves the queue", () -> lock.removeWaiter(index), number)
+                    .describesItself()
+                    .when(() -> index < lock.waiters())
+                    .weight(4);
+        }
+        walk.action("copy 1 crashes", lock::crashFirst).when(() -> !lock.hasFirstCrashed());
+        walk.spacing(2).run(STEPS, this::expectInPlace);
+        if (started) {
+            run.step("the other clients leave the queue", lock::removeAll);
+            copy.work();
+        }
+    }
+
+    private void start() throws Exception {
+        started = true;
+        copy.start();
+    }
+
+    private void expectInPlace() throws Exception {
+        if (started) {
+            copy.awaitPlace();
+        }
+    }
+}
