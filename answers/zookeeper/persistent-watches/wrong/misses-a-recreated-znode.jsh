@@ -1,5 +1,9 @@
 // caught by: cache-reloads-after-a-disconnection
 // CuratorCache does not report a znode that comes back with the same version.
+import org.apache.curator.framework.*;
+import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.curator.retry.RetryForever;
+
 CuratorCache cache;
 
 void startCache(String root) {

@@ -33,6 +33,9 @@ public final class Lock extends Exercise {
                         ONE_WOKEN
                                 .holdsWhen("copies take turns", LockScenarios::release, LockScenarios::longQueue)
                                 .alsoTests(ONE_HOLDER, IN_ORDER),
+                        FOLLOWS.holdsWhen("a watcher runs before a call returns", LockScenarios::watcherRunsFirst)
+                                .budget(6)
+                                .addedLater(),
                         FOLLOWS.holdsWhen(
                                         "a predecessor leaves",
                                         run -> LockScenarios.predecessorLeaves(run, 3),
@@ -54,9 +57,6 @@ public final class Lock extends Exercise {
                                         LockScenarios::holderLosesItsZnode,
                                         LockScenarios::secondHolderExpires)
                                 .startedEarly(),
-                        FOLLOWS.holdsWhen("a watcher runs before a call returns", LockScenarios::watcherRunsFirst)
-                                .budget(6)
-                                .addedLater(),
                         FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new LockWalk(run).play(walk))
                                 .budget(6)));
     }

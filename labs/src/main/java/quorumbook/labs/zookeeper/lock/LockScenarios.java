@@ -64,7 +64,9 @@ final class LockScenarios {
                 Disturbance.earlyWatcher(worker, "the predecessor of copy 2 crashes", lock::removeLast)
                         .where(request -> request.watch() || !worker.watches().isEmpty()));
         lock.second.start();
-        finish(run, lock);
+        lock.second.awaitPlace();
+        run.stopDisturbing();
+        lock.second.awaitPlace();
     }
 
     static void lostCreateInAQueue(Case run) throws Exception {
