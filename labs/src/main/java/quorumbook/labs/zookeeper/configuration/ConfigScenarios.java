@@ -164,23 +164,24 @@ final class ConfigScenarios {
     void randomEvents(Walk walk) throws Exception {
         start();
         for (Worker each : List.of(publisher, run.worker("publisher 2").prepare())) {
-            walk.action("{0} starts to publish the next revision", () -> compete(each), each.name())
+            walk.action("{0} starts to publish the next revision", () -> compete(walk, each), each.name())
                     .when(() -> published.size() < WALK_REVISIONS && (!competing.containsKey(each) || haveAllEnded()))
                     .weight(5);
         }
         walk.fault(follower, lostRequest().on(RequestKind.READ));
         walk.fault(follower, lostReply().on(RequestKind.READ));
-        walk.alsoAtReports(CONFIG).spacing(3).run(WALK_STEPS, () -> then(this::awaitWinner));
+        walk.alsoAtReports(CONFIG).spacing(1, 2).run(WALK_STEPS, () -> then(this::awaitWinner));
     }
 
-    private void compete(Worker worker) throws Exception {
+    private void compete(Walk walk, Worker worker) throws Exception {
         if (haveAllEnded()) {
             awaitWinner();
         }
         int revision = published.size() + 1;
+        // The second publisher has the same keys with other values.
         Map<String, String> settings = settings(revision + 30 * competing.size());
         competing.put(worker, settings);
-        worker.start(publication(revision, settings));
+        walk.awaitRequest(worker.start(publication(revision, settings)));
     }
 
     private boolean haveAllEnded() {

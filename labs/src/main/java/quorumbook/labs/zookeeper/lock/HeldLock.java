@@ -68,13 +68,13 @@ final class HeldLock {
         return firstCrashed;
     }
 
-    synchronized int waiters() {
-        return waiting.size();
+    /** The abbreviated names of the lab's znodes. */
+    synchronized List<String> waiters() {
+        return waiting.stream().map(LockQueue::abbreviated).toList();
     }
 
-    synchronized void removeWaiter(int index) throws Exception {
-        String znode = waiting.remove(index);
-        run.faultStep("the client with {0} leaves the queue", () -> queue.remove(znode), LockQueue.abbreviated(znode));
+    synchronized void removeWaiter(String abbreviated) throws Exception {
+        queue.remove(waiting.remove(waiters().indexOf(abbreviated)));
     }
 
     void predecessorCrashes() throws Exception {

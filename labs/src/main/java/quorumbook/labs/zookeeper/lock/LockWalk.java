@@ -21,31 +21,27 @@ final class LockWalk {
 
     void play(Walk walk) throws Exception {
         copy.worker().prepare();
-        walk.action("{0} starts", this::start, copy.worker().name())
+        walk.action("{0} starts", () -> start(walk), copy.worker().name())
                 .when(() -> !started)
                 .weight(6);
         copy.lostCreates().forEach(loss -> walk.fault(copy.worker(), loss).when(() -> !started));
         walk.action("another client joins the queue", lock::addWaiter)
-                .when(() -> lock.waiters() < MAX_WAITERS)
+                .when(() -> lock.waiters().size() < MAX_WAITERS)
                 .weight(3);
-        for (int number = 1; number <= MAX_WAITERS; number++) {
-            int index = number - 1;
-            walk.action("the client with {0} leaves the queue", () -> lock.removeWaiter(index), number)
-                    .describesItself()
-                    .when(() -> index < lock.waiters())
-                    .weight(4);
-        }
+        walk.actionOnOneOf("the client with {0} leaves the queue", lock::waiters, lock::removeWaiter)
+                .weight(4);
         walk.action("copy 1 crashes", lock::crashFirst).when(() -> !lock.hasFirstCrashed());
-        walk.spacing(2).run(STEPS, this::expectInPlace);
+        walk.spacing(1, 2).run(STEPS, this::expectInPlace);
         if (started) {
             run.step("the other clients leave the queue", lock::removeAll);
             copy.work();
         }
     }
 
-    private void start() throws Exception {
+    private void start(Walk walk) throws Exception {
         started = true;
         copy.start();
+        walk.awaitRequest(copy.worker());
     }
 
     private void expectInPlace() throws Exception {

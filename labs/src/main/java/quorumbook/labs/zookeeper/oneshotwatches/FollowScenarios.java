@@ -87,7 +87,7 @@ final class FollowScenarios {
     void randomEvents(Walk walk) throws Exception {
         start();
         walk.action("another client sets a new value", () -> burst(1)).describesItself();
-        walk.alsoAtReports(VALUE).spacing(2).run(WALK_STEPS, () -> then(() -> {}));
+        walk.alsoAtReports(VALUE).spacing(1, 2).run(WALK_STEPS, () -> then(() -> {}));
     }
 
     private void follow() throws Exception {
