@@ -89,9 +89,7 @@ final class MirrorScenarios {
         stock.declareChanges(walk, "apples", "pears", "plums");
         walk.fault(worker, lostRequest());
         walk.fault(worker, expiry(worker));
-        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.charge(
-                run.wasDisconnected() ? MissedEvents.CATCHES_UP : MissedEvents.FOLLOWS,
-                () -> run.converge(worker, "mirror", stock::contents)));
+        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, "mirror", stock::contents));
         expectEveryWatch();
     }
 

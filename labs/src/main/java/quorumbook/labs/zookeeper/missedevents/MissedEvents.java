@@ -54,10 +54,10 @@ public final class MissedEvents extends Exercise {
             "child-was-predicted",
             "you predicted the events of a child that came and went",
             e -> predicted(e, CHILD, "the list is the same, but the parent's pZxid has grown"));
-    static final Claim FOLLOWS = Claim.of(
+    private static final Claim FOLLOWS = Claim.of(
                     "mirror-follows-changes", "the mirror follows new, changed and deleted children")
             .calling("mirror(String path)");
-    static final Claim CATCHES_UP = Claim.of(
+    private static final Claim CATCHES_UP = Claim.of(
                     "mirror-catches-up", "the mirror catches up after a lost connection")
             .after(FOLLOWS);
     private static final Claim SURVIVES_EXPIRY = Claim.of(

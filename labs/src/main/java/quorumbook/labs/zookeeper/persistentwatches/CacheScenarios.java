@@ -149,9 +149,7 @@ final class CacheScenarios {
         site.declareChanges(walk, "eu", "eu/rack1", "eu/rack1/db", "eu/rack10");
         walk.fault(worker, lostRequest().on(RequestKind.READ));
         walk.fault(worker, lostReply().on(RequestKind.READ));
-        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.charge(
-                run.wasDisconnected() ? PersistentWatches.RELOADS : PersistentWatches.FOLLOWS,
-                () -> run.converge(worker, CACHE, site::contents)));
+        walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, CACHE, site::contents));
         expectOneWatch();
     }
 

@@ -11,7 +11,7 @@ public final class PersistentWatches extends Exercise {
             .after(FOLLOWS);
     static final Claim NO_POLLING = Claim.of("cache-does-not-poll", "the cache waits for its watch and does not poll")
             .after(FOLLOWS);
-    static final Claim RELOADS = Claim.of(
+    private static final Claim RELOADS = Claim.of(
                     "cache-reloads-after-a-disconnection", "the cache catches up after a disconnection")
             .after(FOLLOWS);
     private static final Claim STOPS = Claim.of("stopped-cache-is-silent", "a stopped cache reads nothing more")
@@ -51,7 +51,7 @@ public final class PersistentWatches extends Exercise {
                         NO_GAP.holdsWhen("a watcher runs before a call returns", run -> new CacheScenarios(run).watcherRunsFirst())
                                 .budget(9)
                                 .addedLater(),
-                        RELOADS.holdsInWalks("events happen in a random order", (run, walk) -> new CacheScenarios(run).randomEvents(walk))
+                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new CacheScenarios(run).randomEvents(walk))
                                 .budget(6)));
     }
 
