@@ -19,6 +19,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
+import quorumbook.labs.history.Sentence;
 import quorumbook.labs.output.ClientSettings;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
@@ -246,6 +247,12 @@ public final class Worker implements AutoCloseable {
     /** The effective settings of the Kafka clients that the program has created so far. Equal ones from one line count once. */
     public List<ClientSettings> kafkaClients() throws InterruptedException {
         return program.isPresent() ? program.get().kafkaClients() : List.of();
+    }
+
+    void delayReturn() {
+        Sentence step = Sentence.of("the calling thread is delayed, so a watcher can run first");
+        trial.record(at -> new Event.Intervened(at, Event.Intervention.DISTURBANCE, step));
+        program.ifPresent(Program::delayReturn);
     }
 
     long requestCount() {

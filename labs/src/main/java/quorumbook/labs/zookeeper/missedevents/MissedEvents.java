@@ -99,7 +99,12 @@ public final class MissedEvents extends Exercise {
                                 .budget(9),
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new MirrorScenarios(run).nothingChanges())
-                                .startedEarly())
+                                .startedEarly(),
+                        FOLLOWS.holdsWhen("a watcher runs before a call returns", run -> new MirrorScenarios(run).watcherRunsFirst())
+                                .budget(6)
+                                .addedLater(),
+                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new MirrorScenarios(run).randomEvents(walk))
+                                .budget(6))
                 .onFailure(
                         "the last report(\"mirror\", …)",
                         "Your mirror did not report the current children with their values."));
