@@ -2,6 +2,8 @@ package quorumbook.labs.kit;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -48,14 +50,19 @@ public final class ConcurrentCalls<I> {
 
     /** Like {@link Worker#start}. Unless the call returns, it may take effect at any later time, or never. */
     public Started start(Worker worker, I input) throws NotRunnableException, InterruptedException {
-        Started call;
-        synchronized (calls) {
-            collectResults();
-            call = new Started(worker, input, clock++);
-            calls.add(call);
-        }
+        Started call = add(worker, input, new ArrayList<>());
         trial.describe("{0} is called on {1}", input, worker.name());
         return call.send(worker);
+    }
+
+    private Started add(Worker worker, I input, List<Started> attempts) {
+        synchronized (calls) {
+            collectResults();
+            Started call = new Started(worker, input, clock++, attempts);
+            attempts.add(call);
+            calls.add(call);
+            return call;
+        }
     }
 
     /** Fails the case, or the script's phase, unless the calls so far are linearizable. If that is not decided in 10 s, it is unknown. */
@@ -67,7 +74,7 @@ public final class ConcurrentCalls<I> {
         List<Operation<I, String>> operations;
         synchronized (calls) {
             collectResults();
-            operations = calls.stream().map(Started::operation).toList();
+            operations = calls.stream().filter(call -> call.equals(call.attempts.get(0))).map(Started::operation).toList();
         }
         if (operations.stream().allMatch(each -> each.output().isEmpty())) {
             throw new ClusterException("No call has returned, so linearizability cannot be checked.");
@@ -105,7 +112,11 @@ public final class ConcurrentCalls<I> {
         /** Then the worker records the end. */
         private boolean isAwaited;
 
-        private Started(Worker worker, I input, long start) {
+        /** Shared by a call and those that {@link #alsoOn} has made from it. */
+        private final List<Started> attempts;
+
+        private Started(Worker worker, I input, long start, List<Started> attempts) {
+            this.attempts = attempts;
             this.input = input;
             this.call = toCall.apply(input);
             this.start = start;
@@ -146,6 +157,31 @@ public final class ConcurrentCalls<I> {
             }
             trial.describe("{0} is repeated on {1}", input, worker.name());
             return send(worker);
+        }
+
+        /**
+         * Starts another attempt of this call, which has a result of its own. The call must take effect once, before any attempt
+         * returns. Only the result of {@link #firstReturned} is checked, so compare the others with it.
+         */
+        public Started alsoOn(Worker worker) throws NotRunnableException, InterruptedException {
+            Started attempt = add(worker, input, attempts);
+            trial.describe("{0} is repeated on {1}", input, worker.name());
+            return attempt.send(worker);
+        }
+
+        /** The attempt that was first seen to return, or the first attempt if none has returned. */
+        public Started firstReturned() {
+            synchronized (calls) {
+                return Collections.min(attempts, Comparator.comparingLong(attempt -> attempt.end));
+            }
+        }
+
+        /** A result that comes from now on does not count. Use it before a kill, whose interrupt may make the call return. */
+        public void abandon() {
+            synchronized (calls) {
+                collectResult();
+                ending = Optional::empty;
+            }
         }
 
         /** Like {@link Worker#awaitReturn}: a call that throws or hangs is a failure. */
@@ -195,8 +231,13 @@ public final class ConcurrentCalls<I> {
         }
 
         private Operation<I, String> operation() {
-            List<String> names = workers.stream().map(Worker::name).toList();
-            return new Operation<>(String.join(ConflictingCalls.BETWEEN_WORKERS, names), input, result, start, end);
+            Started first = firstReturned();
+            List<String> names = attempts.stream()
+                    .filter(attempt -> attempt.start < first.end)
+                    .flatMap(attempt -> attempt.workers.stream())
+                    .map(Worker::name)
+                    .toList();
+            return new Operation<>(String.join(ConflictingCalls.BETWEEN_WORKERS, names), input, first.result, start, first.end);
         }
     }
 }

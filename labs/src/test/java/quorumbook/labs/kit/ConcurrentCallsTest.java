@@ -83,6 +83,22 @@ class ConcurrentCallsTest {
     }
 
     @Test
+    void aCallWithSeveralAttemptsTakesEffectOnceBeforeTheFirstReturn() throws Exception {
+        Script script = (calls, one, other) -> {
+            var add = calls.start(one, "add");
+            calls.call(other, "get");
+            add.alsoOn(other).awaitReturn();
+            calls.call(other, "get");
+        };
+
+        assertThat(verdict(script, VOID, "1", VOID, "1")).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(script, HANGS, "0", VOID, "1")).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(script, VOID, "0", VOID, "1")).isInstanceOf(Verdict.Fail.class);
+        assertThat(verdict(script, VOID, "1", VOID, "2")).isInstanceOf(Verdict.Fail.class);
+        assertThat(verdict(script, HANGS, "0", VOID, "0")).isInstanceOf(Verdict.Fail.class);
+    }
+
+    @Test
     void aCallDoesNotGetTheResultOfItsWorkersNextCall() throws Exception {
         Script script = (calls, one, other) -> {
             calls.start(one, "get");

@@ -56,13 +56,6 @@ final class ReadScenarios {
         store.expectLinearizable(store.copy(1), "x");
     }
 
-    static void overlappingPut(Case run) throws Exception {
-        Store store = Store.of(run, 2);
-        store.overlap(store.put("x", "1"), get("x"), store.put("x", "2"));
-        store.call(store.copy(2), get("x"));
-        store.expectLinearizable(store.copy(1), "x");
-    }
-
     /** In each round, the three methods run at once on different copies. */
     static void threeClients(Case run) throws Exception {
         Store store = Store.of(run, StoreProject.COPIES);

@@ -37,10 +37,7 @@ final class RetryScenarios {
     /** Repeats a call that has returned, while x has that value. */
     static void expectRepeat(Case run, Store store, ConcurrentCalls<StoreCall>.Started call, Worker copy, String value)
             throws Exception {
-        String before = call.awaitReturn();
-        Worker original = call.worker();
-        String repeated = call.repeatOn(copy).awaitReturn();
-        expectSameResult(run, call.input(), List.of(original, copy), List.of(before, repeated));
+        store.expectFirstResult(call.alsoOn(copy));
         String now = store.call(copy, get("x"));
         run.expect(
                 now.equals(value),
@@ -50,18 +47,6 @@ final class RetryScenarios {
                 now,
                 call.input(),
                 copy.name());
-    }
-
-    private static void expectSameResult(Case run, StoreCall call, List<Worker> copies, List<String> results) {
-        run.expect(
-                results.get(0).equals(results.get(1)),
-                "calls with the same id have the same result",
-                "{0} returned {1} on {2}, but {3} on {4}",
-                call,
-                results.get(0),
-                copies.get(0).name(),
-                results.get(1),
-                copies.get(1).name());
     }
 
     static void killedInCompare(Case run) throws Exception {
@@ -79,7 +64,7 @@ final class RetryScenarios {
         Store store = Store.of(run, 2);
         StoreCall compare = store.compareAndSet("x", "0", "1");
         List<String> results = store.overlap(compare, compare, store.put("x", "0"));
-        expectSameResult(run, compare, List.of(store.copy(1), store.copy(2)), results);
+        store.expectSameResult(compare, List.of(store.copy(1), store.copy(2)), results);
         store.expect(store.copy(1), get("x"), "0");
     }
 

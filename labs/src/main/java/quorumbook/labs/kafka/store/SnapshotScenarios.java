@@ -13,11 +13,11 @@ final class SnapshotScenarios {
     /** The first restart needs a snapshot and the log, and the second one finds the log empty. */
     static void twoRestarts(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        writeAndSnapshot(run, store, store.copy(1), "1");
+        writeAndSnapshot(store, store.copy(1), "1");
         store.call(store.copy(1), store.compareAndSet("x", "0", "1"));
         store.copy(1).kill();
         store.expectLinearizable(store.addCopy(), "x", "y");
-        writeAndSnapshot(run, store, store.copy(2), "2");
+        writeAndSnapshot(store, store.copy(2), "2");
         store.copy(2).kill();
         store.expectLinearizable(store.addCopy(), "x", "y");
         store.expect(store.copy(3), store.compareAndSet("y", "2", "3"), "true");
@@ -25,7 +25,7 @@ final class SnapshotScenarios {
 
     static void killedInSnapshot(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        writeAndSnapshot(run, store, store.copy(1), "1");
+        writeAndSnapshot(store, store.copy(1), "1");
         store.call(store.copy(1), store.put("x", "1"));
         store.killDuring(store.copy(1), StoreCall.SNAPSHOT);
         store.expectLinearizable(store.addCopy(), "x", "y");
@@ -56,7 +56,7 @@ final class SnapshotScenarios {
     static void deletedBeforeItWasRead(Case run) throws Exception {
         Store store = Store.of(run, 2);
         Lag lag = fallBehind(run, store);
-        deleteAndEndLag(run, store, lag);
+        deleteAndEndLag(store, lag);
         store.expectLinearizable(store.copy(2), "x", "y");
     }
 
@@ -66,7 +66,7 @@ final class SnapshotScenarios {
         long end = store.logEnd();
         var compare = store.start(store.copy(2), store.compareAndSet("x", "1", "2"));
         run.bench().patience().quiet(Store.HOLD, () -> store.logEnd() > end);
-        deleteAndEndLag(run, store, lag);
+        deleteAndEndLag(store, lag);
         compare.awaitReturn();
         store.expectLinearizable(store.copy(2), "x", "y");
     }
@@ -74,12 +74,12 @@ final class SnapshotScenarios {
     /** The snapshot that the new copy is reading is out of date when it arrives. */
     static void deletedDuringAStart(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        writeAndSnapshot(run, store, store.copy(1), "1");
+        writeAndSnapshot(store, store.copy(1), "1");
         Worker late = store.newCopy();
         Lag lag = Lag.begin(run, late);
         store.launch(late);
         lag.awaitFetch();
-        deleteAndEndLag(run, store, lag);
+        deleteAndEndLag(store, lag);
         late.awaitReturn();
         store.expectLinearizable(late, "x", "y");
     }
@@ -96,7 +96,7 @@ final class SnapshotScenarios {
             call.awaitReturn();
             calls.add(call);
         }
-        writeAndSnapshot(run, store, store.copy(1), "1");
+        writeAndSnapshot(store, store.copy(1), "1");
         Worker next = store.addCopy();
         for (var call : calls) {
             RetryScenarios.expectRepeat(run, store, call, next, "3");
@@ -111,22 +111,16 @@ final class SnapshotScenarios {
     }
 
     /** With one more record, a copy that skips the deleted ones gives a wrong result, which explains more than a timeout. */
-    private static void deleteAndEndLag(Case run, Store store, Lag lag) throws Exception {
-        writeAndSnapshot(run, store, store.copy(1), "2");
+    private static void deleteAndEndLag(Store store, Lag lag) throws Exception {
+        writeAndSnapshot(store, store.copy(1), "2");
         store.call(store.copy(1), store.put("z", "1"));
         lag.end();
     }
 
-    private static void writeAndSnapshot(Case run, Store store, Worker copy, String value) throws Exception {
+    private static void writeAndSnapshot(Store store, Worker copy, String value) throws Exception {
         long offset = store.logEnd();
         store.call(copy, store.put("y", value));
         store.call(copy, StoreCall.SNAPSHOT);
-        run.await(
-                Store.HOLD.multipliedBy(3),
-                store::logStart,
-                start -> start > offset,
-                "snapshot() deletes the log up to and including this copy's write at offset {1}",
-                "the log starts at offset {0}",
-                offset);
+        store.awaitDeleted(offset);
     }
 }

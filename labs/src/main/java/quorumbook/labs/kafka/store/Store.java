@@ -64,7 +64,17 @@ final class Store {
         return log;
     }
 
-    long logStart() throws Exception {
+    void awaitDeleted(long offset) throws Exception {
+        run.await(
+                HOLD.multipliedBy(3),
+                this::logStart,
+                start -> start > offset,
+                "snapshot() deletes the log up to and including this copy's write at offset {1}",
+                "the log starts at offset {0}",
+                offset);
+    }
+
+    private long logStart() throws Exception {
         return Collections.max(TopicProbe.starts(run.bench().admin(), TopicProbe.current(run.bench(), log))
                 .values());
     }
@@ -124,6 +134,30 @@ final class Store {
                 copy.name(),
                 expected,
                 actual);
+    }
+
+    /** Waits for the attempt. If another attempt of the same call has returned, the results must be equal. */
+    void expectFirstResult(ConcurrentCalls<StoreCall>.Started attempt) throws Exception {
+        String result = attempt.awaitReturn();
+        var first = attempt.firstReturned();
+        expectSameResult(
+                attempt.input(), List.of(first.worker(), attempt.worker()), List.of(first.awaitReturn(), result));
+    }
+
+    void expectSameResult(StoreCall call, List<Worker> workers, List<String> results) {
+        run.expect(
+                results.get(0).equals(results.get(1)),
+                "calls with the same id have the same result",
+                "{0} returned {1} on {2}, but {3} on {4}",
+                call,
+                results.get(0),
+                workers.get(0).name(),
+                results.get(1),
+                workers.get(1).name());
+    }
+
+    void expectLinearizable() {
+        calls.expectLinearizable();
     }
 
     /** Reads these keys on the copy, and then checks all calls so far. */

@@ -28,18 +28,16 @@ public final class StoreLinearizable extends Exercise {
                         LINEARIZABLE
                                 .holdsWhen(
                                         "two calls overlap",
-                                        ReadScenarios::overlappingCompare,
-                                        ReadScenarios::overlappingPut)
+                                        ReadScenarios::overlappingCompare)
                                 .budget(9)
                                 .parallelism(PARALLELISM),
                         LINEARIZABLE.holdsWhen("three clients call at once", ReadScenarios::threeClients),
                         EARLIER.holdsWhen(
                                         "cases of the earlier stages run",
                                         OrderScenarios::oneCallAtATime,
-                                        OrderScenarios::killedInPut,
-                                        OrderScenarios.laggingCompare("0"),
-                                        OrderScenarios.laggingCompare("1"))
+                                        OrderScenarios::killedInPut)
                                 .budget(3)
-                                .parallelism(PARALLELISM)));
+                                .parallelism(PARALLELISM),
+                        StoreWalk.proving(LINEARIZABLE, StoreWalk.Stage.LINEARIZABLE)));
     }
 }

@@ -21,6 +21,7 @@ public final class StoreReplicate extends Exercise {
 
     public StoreReplicate() {
         super(StoreProject.stage(named("kafka/store-replicate"))
+                .onFailure("the calls are linearizable", "Your store returned results that no order of the writes explains.")
                 .on(Topics.ONE_BROKER)
                 .program(COPIES, REPLICATED, DURABLE, ORDERED)
                 .independentSearches(
@@ -35,6 +36,7 @@ public final class StoreReplicate extends Exercise {
                                 OrderScenarios.laggingCompare("1")),
                         ORDERED.holdsWhen("two copies write at once", OrderScenarios::twoCompares)
                                 .budget(6)
-                                .parallelism(PARALLELISM)));
+                                .parallelism(PARALLELISM),
+                        StoreWalk.proving(ORDERED, StoreWalk.Stage.REPLICATE)));
     }
 }

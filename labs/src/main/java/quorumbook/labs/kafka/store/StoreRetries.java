@@ -35,9 +35,9 @@ public final class StoreRetries extends Exercise {
                         EARLIER.holdsWhen(
                                 "cases of the earlier stages run",
                                 OrderScenarios::oneCallAtATime,
-                                OrderScenarios.laggingCompare("1"),
                                 ReadScenarios::laggingGet),
                         DURABLE.holdsWhen("the leading broker dies", RetryScenarios::leaderDies)
-                                .parallelism(1)));
+                                .parallelism(1),
+                        StoreWalk.proving(ONCE, StoreWalk.Stage.RETRIES)));
     }
 }

@@ -49,6 +49,7 @@ public final class StoreSnapshots extends Exercise {
                                         ReadScenarios::laggingGet,
                                         RetryScenarios::slowFirstAttempt)
                                 .budget(3)
-                                .parallelism(PARALLELISM)));
+                                .parallelism(PARALLELISM),
+                        StoreWalk.proving(EARLIER, StoreWalk.Stage.SNAPSHOTS)));
     }
 }

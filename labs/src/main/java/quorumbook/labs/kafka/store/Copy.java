@@ -1,0 +1,179 @@
+package quorumbook.labs.kafka.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.ConcurrentCalls;
+import quorumbook.labs.kit.Walk;
+import quorumbook.labs.kit.Worker;
+
+/** One copy in a random walk, or the one that has replaced it: its current call, and what delays it. */
+final class Copy {
+    /** The lessons announce a few seconds, and a right program may have timeouts. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(6);
+
+    private static final Duration MAX_DELAY_OF_A_CALL = Duration.ofSeconds(3);
+
+    /** A call that does not wait for the end of a delay returns within this time. */
+    private static final Duration QUICK_CALL = Duration.ofMillis(60);
+
+    private final Case run;
+    private final Walk walk;
+    private final Store store;
+    private final String firstName;
+    private Worker worker;
+    private Optional<Lag> lag = Optional.empty();
+    private Map<String, String> valuesBeforeLag = Map.of();
+    private long delayedAt;
+    private long calledAt;
+    private long logEndBeforePut;
+    private State state = State.IDLE;
+    /** Empty for the call of start. */
+    private Optional<ConcurrentCalls<StoreCall>.Started> call = Optional.empty();
+
+    private List<String> writtenKeys = List.of();
+
+    private enum State {
+        IDLE,
+        CALLED,
+        BLOCKED
+    }
+
+    Copy(Case run, Walk walk, Store store, Worker worker) {
+        this.run = run;
+        this.walk = walk;
+        this.store = store;
+        this.firstName = worker.name();
+        this.worker = worker;
+    }
+
+    Worker worker() {
+        return worker;
+    }
+
+    /** It stays busy until {@link #finishCall}, so that the walk's choices do not depend on the speed of a call. */
+    boolean isBusy() {
+        return state != State.IDLE;
+    }
+
+    boolean isDelayed() {
+        return lags() || walk.isPaused(worker);
+    }
+
+    boolean isReady() {
+        return !isBusy() && !isDelayed();
+    }
+
+    boolean isWorking() {
+        return !isDelayed() && worker.end().isEmpty();
+    }
+
+    boolean lags() {
+        return lag.isPresent();
+    }
+
+    Optional<Map<String, String>> valuesBeforeLag() {
+        return lag.map(any -> valuesBeforeLag);
+    }
+
+    ConcurrentCalls<StoreCall>.Started start(StoreCall next) throws Exception {
+        if (lags() && next.method() == StoreCall.Method.PUT) {
+            logEndBeforePut = store.logEnd();
+        }
+        var started = store.start(worker, next);
+        called(Optional.of(started));
+        return started;
+    }
+
+    void repeat(ConcurrentCalls<StoreCall>.Started write) throws Exception {
+        called(Optional.of(write.alsoOn(worker)));
+    }
+
+    private void called(Optional<ConcurrentCalls<StoreCall>.Started> started) {
+        call = started;
+        state = State.CALLED;
+        calledAt = System.nanoTime();
+    }
+
+    /** The current call must return, unless this copy is delayed. */
+    void finishCall() throws Exception {
+        if (state == State.CALLED && isDelayed()) {
+            run.bench().patience().quiet(QUICK_CALL, () -> worker.end().isPresent());
+            state = State.BLOCKED;
+        }
+        if (!isBusy() || (isDelayed() && worker.end().isEmpty())) {
+            return;
+        }
+        state = State.IDLE;
+        if (call.isEmpty()) {
+            worker.awaitReturn();
+            return;
+        }
+        store.expectFirstResult(call.get());
+        StoreCall ended = call.get().input();
+        if (!ended.id().isEmpty() && Writes.KEYS.contains(ended.key())) {
+            writtenKeys = List.of(ended.key());
+        } else if (ended.equals(StoreCall.SNAPSHOT) && lags() && logEndBeforePut > 0) {
+            store.awaitDeleted(logEndBeforePut);
+        }
+    }
+
+    /** The key of the write that has returned since the last use of this method, if there is one. */
+    List<String> takeWrittenKeys() {
+        List<String> keys = writtenKeys;
+        writtenKeys = List.of();
+        return keys;
+    }
+
+    void lag(Map<String, String> values) throws Exception {
+        lag = Optional.of(Lag.begin(run, worker));
+        valuesBeforeLag = values;
+        delayedAt = System.nanoTime();
+    }
+
+    void fetchOnce() throws Exception {
+        lag.orElseThrow().advance();
+        state = isBusy() ? State.CALLED : State.IDLE;
+    }
+
+    void delayRequests() throws Exception {
+        run.faultStep("the next request of {0} is delayed", () -> walk.pause(worker), worker.name());
+        delayedAt = System.nanoTime();
+    }
+
+    void endDelay() throws Exception {
+        if (lag.isPresent()) {
+            lag.get().end();
+            lag = Optional.empty();
+        } else if (walk.isPaused(worker)) {
+            run.faultStep("the requests of {0} are no longer delayed", () -> walk.resume(worker), worker.name());
+        }
+    }
+
+    void endDelayIfOverdue() throws Exception {
+        long now = System.nanoTime();
+        if (now - delayedAt > MAX_DELAY.toNanos() || (isBusy() && now - calledAt > MAX_DELAY_OF_A_CALL.toNanos())) {
+            endDelay();
+        }
+    }
+
+    /** If this copy lags, the new one lags from its start. */
+    void replace() throws Exception {
+        call.ifPresent(started -> started.abandon());
+        worker.kill();
+        worker = store.newCopy();
+        if (lags()) {
+            lag(Map.of());
+        }
+        store.launch(worker);
+        logEndBeforePut = 0;
+        called(Optional.empty());
+    }
+
+    @Override
+    public String toString() {
+        return firstName;
+    }
+}

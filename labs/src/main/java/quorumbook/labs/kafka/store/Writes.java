@@ -1,0 +1,82 @@
+package quorumbook.labs.kafka.store;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import quorumbook.labs.kit.ConcurrentCalls;
+
+/** Chooses the keys and values of a random walk's writes, so that they often conflict. */
+final class Writes {
+    static final List<String> KEYS = List.of("x", "y");
+
+    enum Value {
+        NEW,
+        CURRENT,
+        /** The value before the copy began to lag, or else before the key's last write. */
+        OLD
+    }
+
+    private final Store store;
+    private final List<ConcurrentCalls<StoreCall>.Started> all = new ArrayList<>();
+    private final Map<String, String> current = new HashMap<>(Map.of("x", "0"));
+    private final Map<String, String> previous = new HashMap<>();
+    private int switches;
+
+    Writes(Store store) {
+        this.store = store;
+    }
+
+    int count() {
+        return all.size();
+    }
+
+    /** The values if the writes took effect in the order of their starts. That is a guess, so no verdict uses it. */
+    Map<String, String> values() {
+        return Map.copyOf(current);
+    }
+
+    /** All clients use one key for a while. */
+    String key() {
+        return KEYS.get(switches % KEYS.size());
+    }
+
+    void switchKey() {
+        switches++;
+    }
+
+    void put(Copy copy, Value value) throws Exception {
+        start(copy, store.put(key(), choose(copy, value)));
+    }
+
+    void compareAndSet(Copy copy, Value expected, Value value) throws Exception {
+        start(copy, store.compareAndSet(key(), choose(copy, expected), choose(copy, value)));
+    }
+
+    /** Does nothing for an index before the first write. */
+    void repeat(Copy copy, int index) throws Exception {
+        if (index >= 0) {
+            copy.repeat(all.get(index));
+        }
+    }
+
+    boolean hasOldValue(Copy copy) {
+        return !choose(copy, Value.OLD).equals(choose(copy, Value.CURRENT));
+    }
+
+    private String choose(Copy copy, Value value) {
+        return switch (value) {
+            case NEW -> Integer.toString(all.size() + 1);
+            case CURRENT -> current.getOrDefault(key(), "0");
+            case OLD -> copy.valuesBeforeLag().orElse(previous).getOrDefault(key(), "0");
+        };
+    }
+
+    private void start(Copy copy, StoreCall write) throws Exception {
+        previous.put(key(), choose(copy, Value.CURRENT));
+        if (write.method() == StoreCall.Method.PUT || write.expected().equals(current.get(key()))) {
+            current.put(key(), write.value());
+        }
+        all.add(copy.start(write));
+    }
+}
