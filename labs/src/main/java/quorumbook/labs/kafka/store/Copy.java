@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.ConcurrentCalls;
+import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 
@@ -16,7 +17,7 @@ final class Copy {
 
     private static final Duration MAX_DELAY_OF_A_CALL = Duration.ofSeconds(3);
 
-    /** A call that does not wait for the end of a delay returns within this time. */
+    /** A call that does not wait for the end of a delay returns within this time. A snapshot needs longer. */
     private static final Duration QUICK_CALL = Duration.ofMillis(60);
 
     private final Case run;
@@ -100,7 +101,8 @@ final class Copy {
     /** The current call must return, unless this copy is delayed. */
     void finishCall() throws Exception {
         if (state == State.CALLED && isDelayed()) {
-            run.bench().patience().quiet(QUICK_CALL, () -> worker.end().isPresent());
+            boolean takesSnapshot = lags() && call.filter(own -> own.input().equals(StoreCall.SNAPSHOT)).isPresent();
+            run.bench().patience().quiet(takesSnapshot ? Idle.MOMENT : QUICK_CALL, () -> worker.end().isPresent());
             state = State.BLOCKED;
         }
         if (!isBusy() || (isDelayed() && worker.end().isEmpty())) {
