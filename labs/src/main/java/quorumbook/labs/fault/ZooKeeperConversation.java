@@ -56,7 +56,9 @@ final class ZooKeeperConversation implements Conversation {
             }
             if (rules.isAbandoned(asked)) {
                 // The server answers Expired for an id that it does not know, and leaves the real session alone.
-                return Optional.of(ByteBuffer.wrap(frame.clone()).putLong(ASKED_SESSION, ~asked).array());
+                return Optional.of(ByteBuffer.wrap(frame.clone())
+                        .putLong(ASKED_SESSION, ~asked)
+                        .array());
             }
         }
         if (first || frame.length < SHORTEST_REQUEST) {

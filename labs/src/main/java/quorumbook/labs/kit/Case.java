@@ -1,6 +1,5 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.search.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import quorumbook.labs.history.Sentence;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.search.Plan;
+import quorumbook.labs.search.Trace;
 import quorumbook.labs.text.WorkerNames;
 
 /**
@@ -67,7 +67,10 @@ public final class Case extends Trial {
                 trial,
                 trial.bench().forCase(() -> end.isOver() || setting.cancelled().getAsBoolean()),
                 setting.serial(),
-                setting.plan().walk().map(walk -> (long) walk.number()).orElse(trial.bench().given().seed()));
+                setting.plan()
+                        .walk()
+                        .map(walk -> (long) walk.number())
+                        .orElse(trial.bench().given().seed()));
         this.setting = setting;
         this.end = end;
         this.placement = setting.jvms().new Placement();
@@ -89,8 +92,12 @@ public final class Case extends Trial {
             run.endWith(e);
         }
         int requests = run.evidence().all(Event.Requested.class).size();
-        Trace trace = run.walk.taken().map(walk -> new Trace(Plan.of(walk), List.of())).orElseGet(run.injector::trace);
-        CaseResult result = run.end.finish(run.bench().begun(), trace, run.injector.reachedAll(), run.output(), run.data, requests);
+        Trace trace = run.walk
+                .taken()
+                .map(walk -> new Trace(Plan.of(walk), List.of()))
+                .orElseGet(run.injector::trace);
+        CaseResult result =
+                run.end.finish(run.bench().begun(), trace, run.injector.reachedAll(), run.output(), run.data, requests);
         run.cleanUp(result);
         return result;
     }

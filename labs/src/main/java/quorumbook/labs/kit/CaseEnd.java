@@ -1,12 +1,12 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.search.Trace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.search.Trace;
 
 /** Keeps the first reason for which a case ends. Its disturbances run on the proxy's threads, and can end it from there. */
 final class CaseEnd {
@@ -55,18 +55,10 @@ final class CaseEnd {
         }
     }
 
-    synchronized CaseResult finish(Instant began, Trace trace, boolean reached, TrialOutput output, CaseData data, int requests) {
+    synchronized CaseResult finish(
+            Instant began, Trace trace, boolean reached, TrialOutput output, CaseData data, int requests) {
         over = true;
         return new CaseResult(
-                began,
-                trace,
-                reached,
-                requests,
-                failure,
-                check,
-                error,
-                List.copyOf(notes),
-                output,
-                data::writesUntil);
+                began, trace, reached, requests, failure, check, error, List.copyOf(notes), output, data::writesUntil);
     }
 }

@@ -70,7 +70,8 @@ final class CaseTraffic implements Interceptor {
             @Override
             public boolean passes(Reply reply) {
                 record(request, reply);
-                boolean passes = atReply.filter(each -> disconnects(each, request)).isEmpty();
+                boolean passes =
+                        atReply.filter(each -> disconnects(each, request)).isEmpty();
                 answered.run();
                 return passes;
             }

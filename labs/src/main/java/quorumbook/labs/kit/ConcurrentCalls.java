@@ -74,7 +74,10 @@ public final class ConcurrentCalls<I> {
         List<Operation<I, String>> operations;
         synchronized (calls) {
             collectResults();
-            operations = calls.stream().filter(call -> call.equals(call.attempts.get(0))).map(Started::operation).toList();
+            operations = calls.stream()
+                    .filter(call -> call.equals(call.attempts.get(0)))
+                    .map(Started::operation)
+                    .toList();
         }
         if (operations.stream().allMatch(each -> each.output().isEmpty())) {
             throw new ClusterException("No call has returned, so linearizability cannot be checked.");
@@ -237,7 +240,8 @@ public final class ConcurrentCalls<I> {
                     .flatMap(attempt -> attempt.workers.stream())
                     .map(Worker::name)
                     .toList();
-            return new Operation<>(String.join(ConflictingCalls.BETWEEN_WORKERS, names), input, first.result, start, first.end);
+            return new Operation<>(
+                    String.join(ConflictingCalls.BETWEEN_WORKERS, names), input, first.result, start, first.end);
         }
     }
 }

@@ -91,7 +91,8 @@ public final class Disturbance {
      * Like {@link #change}, and a synchronous ZooKeeper call returns only after the client's event thread has handled the resulting
      * events. It returns earlier if a watcher blocks, and after 3 s at the latest. Call {@link Worker#prepare} first.
      */
-    public static Disturbance earlyWatcher(Worker worker, String description, Trial.Action action, Object... arguments) {
+    public static Disturbance earlyWatcher(
+            Worker worker, String description, Trial.Action action, Object... arguments) {
         return change(
                 description,
                 () -> {

@@ -47,7 +47,8 @@ public final class EarlyExpiry {
     }
 
     private static List<Handshake> owners(Case run, Worker worker, String folder) throws Exception {
-        List<Long> owners = new Subtree(TreeWalk.see(run.bench().zooKeeper(), folder, run.bench().clock()))
+        List<Long> owners = new Subtree(TreeWalk.see(
+                        run.bench().zooKeeper(), folder, run.bench().clock()))
                 .descendants().stream().map(Znode::ephemeralOwner).toList();
         return worker.link().handshakes().stream()
                 .filter(each -> each.asked() == 0 && owners.contains(each.granted()))
@@ -58,12 +59,14 @@ public final class EarlyExpiry {
         run.disturb(worker, Disturbance.change(END, this::end).where(request -> hasGivenUp()));
         run.faultStep(
                 "{0} gives up reconnecting; the server keeps its session",
-                () -> run.during(new Fault.ClientsCut(link), () -> sessions.forEach(link::abandon)),
-                worker.name());
+                () -> run.during(new Fault.ClientsCut(link), () -> sessions.forEach(link::abandon)), worker.name());
         long requests = link.requests();
         Waited unused = run.bench()
                 .patience()
-                .quiet(RECOVERY_TIME, () -> (hasGivenUp() && link.requests() > requests) || worker.failure().isPresent());
+                .quiet(
+                        RECOVERY_TIME,
+                        () -> (hasGivenUp() && link.requests() > requests)
+                                || worker.failure().isPresent());
         Idle.await(link);
         run.stopDisturbing();
         if (!ended) {

@@ -185,7 +185,8 @@ final class Injector {
     /** False if the scenario has stopped disturbing while the reply was on its way. */
     synchronized boolean begin(String worker, Disturbance disturbance) {
         Window window = windows.get(worker);
-        if (!triggered.remove(worker, disturbance) && (window == null || !window.disturbances().contains(disturbance))) {
+        if (!triggered.remove(worker, disturbance)
+                && (window == null || !window.disturbances().contains(disturbance))) {
             return false;
         }
         applied++;

@@ -94,7 +94,8 @@ public final class Model {
                         .describesItself();
             }
             walk.action("another client deletes {0}", () -> remove(name), name)
-                    .when(() -> has(name) && contents().keySet().stream().noneMatch(each -> each.startsWith(name + "/")))
+                    .when(() ->
+                            has(name) && contents().keySet().stream().noneMatch(each -> each.startsWith(name + "/")))
                     .weight(4)
                     .describesItself();
         }

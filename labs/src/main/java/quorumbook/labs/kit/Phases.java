@@ -40,7 +40,8 @@ final class Phases {
     }
 
     static boolean hasBegun(Evidence evidence, String name) {
-        return evidence.lastTrial().all(Event.Phase.class).stream().anyMatch(phase -> phase.name().equals(name));
+        return evidence.lastTrial().all(Event.Phase.class).stream()
+                .anyMatch(phase -> phase.name().equals(name));
     }
 
     static boolean hasConnectionFault(Evidence evidence) {

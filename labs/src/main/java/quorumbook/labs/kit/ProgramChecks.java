@@ -70,7 +70,8 @@ final class ProgramChecks {
 
     /** A trial begins each search unless an earlier one has failed, so leaving out an absent one cannot make a wrong program pass. */
     private static Judge judge(Claim claim, List<Search> searches) {
-        if (searches.stream().noneMatch(search -> !search.mayBeAbsent && search.claims().anyMatch(claim::equals))) {
+        if (searches.stream()
+                .noneMatch(search -> !search.mayBeAbsent && search.claims().anyMatch(claim::equals))) {
             return judgeByAll(claim, searches);
         }
         return evidence -> judgeByAll(

@@ -1,12 +1,12 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.search.WalkPlan;
-import quorumbook.labs.search.Plan;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.search.FailedCase;
+import quorumbook.labs.search.Plan;
+import quorumbook.labs.search.WalkPlan;
 
 /** A phase of a trial that runs its scenarios undisturbed, and then with each disturbance at each request that the program sent. */
 public final class Search {
@@ -36,7 +36,13 @@ public final class Search {
     }
 
     private Search(
-            String phase, List<Scenario> scenarios, Schedule schedule, Optional<Claim> claim, List<Claim> alsoTested, Optional<List<Integer>> keptWalks, boolean mayBeAbsent) {
+            String phase,
+            List<Scenario> scenarios,
+            Schedule schedule,
+            Optional<Claim> claim,
+            List<Claim> alsoTested,
+            Optional<List<Integer>> keptWalks,
+            boolean mayBeAbsent) {
         if (scenarios.isEmpty() || schedule.budget < 1 || schedule.parallelism < 1) {
             throw new IllegalArgumentException(Message.of(
                     "The search \"{0}\" needs a scenario, and a budget and a parallelism of at least 1.", phase));
@@ -64,7 +70,9 @@ public final class Search {
                 List.of(scenarios),
                 new Schedule(DEFAULT_BUDGET, DEFAULT_PARALLELISM, false, false),
                 Optional.empty(),
-                List.of(), Optional.empty(), false);
+                List.of(),
+                Optional.empty(),
+                false);
     }
 
     static Search ofWalks(String phase, Walk.Scenario scenario) {
@@ -116,7 +124,9 @@ public final class Search {
                 scenarios,
                 schedule(),
                 claim,
-                Stream.concat(alsoTested.stream(), Stream.of(others)).toList(), keptWalks, mayBeAbsent);
+                Stream.concat(alsoTested.stream(), Stream.of(others)).toList(),
+                keptWalks,
+                mayBeAbsent);
     }
 
     /** The most disturbed cases, for all scenarios together. For walks, their number; the default is then 8. */

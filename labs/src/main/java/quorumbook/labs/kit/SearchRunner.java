@@ -39,7 +39,9 @@ final class SearchRunner implements AutoCloseable {
     private SearchRunner(Trial trial, List<Search> searches) {
         this.trial = trial;
         this.listener = trial.bench().searchListener();
-        this.searches = searches.stream().map(each -> each.withWalksUpTo(listener.walks())).toList();
+        this.searches = searches.stream()
+                .map(each -> each.withWalksUpTo(listener.walks()))
+                .toList();
         this.pool = new CasePool(this.searches, this::runWithOthers);
         this.shared = new CaseJvms(trial.bench().programs());
     }
@@ -69,7 +71,8 @@ final class SearchRunner implements AutoCloseable {
         List<List<CompletableFuture<List<CaseTask>>>> waves = new ArrayList<>();
         for (int index = 0; index < searches.size(); index++) {
             Search search = searches.get(index);
-            firstNumbers.add(trial.reserveCaseNumbers(search.scenarios.size() + search.walks().size() + Math.min(search.budget, MAX_CASES)));
+            firstNumbers.add(trial.reserveCaseNumbers(
+                    search.scenarios.size() + search.walks().size() + Math.min(search.budget, MAX_CASES)));
             waves.add(SearchWaves.submit(pool, index, search, seed, index == 0 ? done : List.of()));
         }
         for (int index = 0; index < searches.size(); index++) {
@@ -189,7 +192,9 @@ final class SearchRunner implements AutoCloseable {
     private void confirmShrunk(Search search, CaseResult first, SearchLog log) throws Exception {
         trial.bench().phase(Message.of("looking for a shorter case that fails, when {0}", search.phase));
         Plan shrunk = WalkReruns.shrink(
-                search, first, (task, cancelled) -> runShared(search, task.plan(), trial.reserveCaseNumbers(1), cancelled));
+                search,
+                first,
+                (task, cancelled) -> runShared(search, task.plan(), trial.reserveCaseNumbers(1), cancelled));
         LOG.info("The failing walk was shrunk to {}.", shrunk);
         CaseResult result = repeat(search, shrunk);
         if (result.failure().isPresent()) {

@@ -1,10 +1,10 @@
 package quorumbook.labs.kit;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Planner;
 import quorumbook.labs.search.Trace;
@@ -29,7 +29,9 @@ final class SearchWaves {
             CasePool pool, int index, Search search, long seed, List<CaseResult> done) {
         SearchWaves waves = new SearchWaves(pool, index);
         if (!search.walks().isEmpty()) {
-            List<Plan> plans = Stream.concat(done.stream().map(each -> each.trace().plan()), search.walks().stream()).toList();
+            List<Plan> plans = Stream.concat(
+                            done.stream().map(each -> each.trace().plan()), search.walks().stream())
+                    .toList();
             return List.of(CompletableFuture.completedFuture(waves.submit(plans, done)));
         }
         List<CaseTask> undisturbed = waves.submit(

@@ -1,6 +1,5 @@
 package quorumbook.labs.kit;
 
-import java.util.stream.IntStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.search.WalkDraws;
@@ -85,7 +85,9 @@ public final class Walk {
     public WalkAction fault(Worker worker, Disturbance disturbance) {
         Sentence text = disturbance.effect.description();
         return add(new WalkAction(
-                        text.template(), worker.name() + ": " + text, draws -> injector.arm(worker.name(), disturbance)))
+                        text.template(),
+                        worker.name() + ": " + text,
+                        draws -> injector.arm(worker.name(), disturbance)))
                 .when(() -> !injector.isArmed(worker.name()));
     }
 
@@ -156,7 +158,11 @@ public final class Walk {
         invariants.run();
         if (plan.isPresent()) {
             for (WalkStep step : plan.get().steps()) {
-                take(step.position(), step.requests(), named(step.action()).stream().toList(), invariants);
+                take(
+                        step.position(),
+                        step.requests(),
+                        named(step.action()).stream().toList(),
+                        invariants);
             }
             for (int position = 0; plan.get().steps().isEmpty() && position < steps; position++) {
                 WalkDraws draws = new WalkDraws(plan.get().number(), position);
@@ -216,13 +222,16 @@ public final class Walk {
         long began = System.nanoTime();
         run.bench()
                 .patience()
-                .holds(Case.MAX_SETTLING, () -> gate.hasReachedItsLimit() ? run.haveAllStoppedAtTheGate() : isQuietSince(began) && !hasWork.call());
+                .holds(
+                        Case.MAX_SETTLING,
+                        () -> gate.hasReachedItsLimit()
+                                ? run.haveAllStoppedAtTheGate()
+                                : isQuietSince(began) && !hasWork.call());
         return gate.hasReachedItsLimit() && !injector.isRunning();
     }
 
     private boolean isQuietSince(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos).compareTo(Case.QUIET) >= 0
-                && run.isQuietFor(Case.QUIET);
+        return Duration.ofNanos(System.nanoTime() - nanos).compareTo(Case.QUIET) >= 0 && run.isQuietFor(Case.QUIET);
     }
 
     private void check(Trial.Action invariants) throws Exception {

@@ -1,7 +1,7 @@
 package quorumbook.labs.kit;
 
-import quorumbook.labs.search.WalkDraws;
 import java.util.concurrent.Callable;
+import quorumbook.labs.search.WalkDraws;
 
 /** Something that may happen in a {@link Walk}. Actions with the same template are of one kind. */
 public final class WalkAction {

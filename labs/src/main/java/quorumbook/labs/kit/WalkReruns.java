@@ -38,7 +38,9 @@ final class WalkReruns {
             try (CasePool pool = CasePool.ignoringFailures(search, runner)) {
                 pool.submit(tasks);
                 pool.begin(0);
-                Eventually.holds(left, () -> tasks.stream().allMatch(task -> task.result().isDone()));
+                Eventually.holds(
+                        left,
+                        () -> tasks.stream().allMatch(task -> task.result().isDone()));
             }
         }
         List<WalkPlan> failing = new ArrayList<>();

@@ -1,7 +1,7 @@
 package quorumbook.labs.search;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,10 +1,10 @@
 package quorumbook.labs.search;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Removes steps from a failing walk for as long as it still fails. This is delta debugging, with several candidates in each round. */
 public final class WalkShrinker {
@@ -19,7 +19,10 @@ public final class WalkShrinker {
     private WalkShrinker() {}
 
     public static WalkPlan shrink(WalkPlan walk, Runner runner) throws Exception {
-        List<WalkPlan> failing = walk.steps().size() > 1 ? runner.failing(Stream.concat(endings(walk), withoutFrequentActions(walk)).toList()) : List.of();
+        List<WalkPlan> failing = walk.steps().size() > 1
+                ? runner.failing(Stream.concat(endings(walk), withoutFrequentActions(walk))
+                        .toList())
+                : List.of();
         if (failing.isEmpty()) {
             return walk;
         }
@@ -41,7 +44,7 @@ public final class WalkShrinker {
     private static Stream<WalkPlan> endings(WalkPlan walk) {
         int size = walk.steps().size();
         return IntStream.iterate(size, kept -> kept > 1, kept -> kept / 2)
-.limit(CHUNKS / 2)
+                .limit(CHUNKS / 2)
                 .mapToObj(kept -> without(walk, 0, size - kept));
     }
 

@@ -1,6 +1,5 @@
 package quorumbook.labs.real;
 
-import quorumbook.labs.kit.Walk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,6 +35,7 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Search;
+import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.search.FailedCase;
 
@@ -230,7 +230,7 @@ class SearchIT {
         assertThat(report.history().all(Event.Intervened.class))
                 .extracting(step -> step.what().toString())
                 .contains("a increments", "a rival increments")
-.hasSizeBetween(3, 6);
+                .hasSizeBetween(3, 6);
     }
 
     @Test
@@ -257,7 +257,8 @@ class SearchIT {
             super(named("zookeeper/counter")
                     .given(draw -> draw.word("root", "/counter-"))
                     .program(1, COUNTS)
-                    .searches(COUNTS.holdsInWalks(PHASE, Walking::world).budget(4).keep(77)));
+                    .searches(
+                            COUNTS.holdsInWalks(PHASE, Walking::world).budget(4).keep(77)));
         }
 
         private static void world(Case run, Walk walk) throws Exception {

@@ -19,7 +19,10 @@ class WalkShrinkerTest {
         WalkPlan shrunk = WalkShrinker.shrink(
                 WALK,
                 candidates -> candidates.stream()
-                        .filter(each -> each.steps().stream().map(WalkStep::position).toList().containsAll(List.of(3, 41, 44)))
+                        .filter(each -> each.steps().stream()
+                                .map(WalkStep::position)
+                                .toList()
+                                .containsAll(List.of(3, 41, 44)))
                         .toList());
 
         assertThat(shrunk.steps())

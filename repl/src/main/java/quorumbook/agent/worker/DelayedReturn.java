@@ -51,8 +51,8 @@ final class DelayedReturn {
      * @param requested whether to delay the call that gets the next reply; that reply clears it
      */
     static DelayedReturn install(ClientCnxn client, AtomicBoolean requested) throws ReflectiveOperationException {
-        DelayedReturn delay = new DelayedReturn(
-                client, (Thread) QuickReconnect.field(ClientCnxn.class, "eventThread").get(client));
+        DelayedReturn delay = new DelayedReturn(client, (Thread)
+                QuickReconnect.field(ClientCnxn.class, "eventThread").get(client));
         QuickReconnect.field(ClientCnxn.class, "pendingQueue").set(client, new ArrayDeque<Object>() {
             private static final long serialVersionUID = 1L;
 
@@ -76,7 +76,8 @@ final class DelayedReturn {
     private Object substitute(Object packet) {
         Object last = lastPacketOfEventThread;
         try {
-            if (packet.equals(last) || QuickReconnect.field(packet.getClass(), "cb").get(packet) != null) {
+            if (packet.equals(last)
+                    || QuickReconnect.field(packet.getClass(), "cb").get(packet) != null) {
                 return packet;
             }
             Object copy = copyOf(packet);

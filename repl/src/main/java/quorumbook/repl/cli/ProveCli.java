@@ -164,7 +164,8 @@ final class ProveCli implements Callable<Integer> {
             throw Usage.wrong(spec, "--walks takes a number from 1 to %d.".formatted(MAX_WALKS));
         }
         if (walks.isPresent() && (record || replay)) {
-            throw Usage.wrong(spec, "A recording has only the usual walks: give --walks without --record and --replay.");
+            throw Usage.wrong(
+                    spec, "A recording has only the usual walks: give --walks without --record and --replay.");
         }
         if (jobs.filter(number -> number < 1).isPresent()) {
             throw Usage.wrong(spec, "--jobs takes a number from 1 on.");

@@ -1,7 +1,5 @@
 package quorumbook.repl.ide;
 
-import quorumbook.labs.search.WalkStep;
-import quorumbook.labs.search.WalkPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,6 +15,8 @@ import quorumbook.labs.search.FailedCase;
 import quorumbook.labs.search.Injection;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Point;
+import quorumbook.labs.search.WalkPlan;
+import quorumbook.labs.search.WalkStep;
 import quorumbook.lessons.LessonId;
 
 class FailedCaseCacheTest {

@@ -101,8 +101,14 @@ final class Copy {
     /** The current call must return, unless this copy is delayed. */
     void finishCall() throws Exception {
         if (state == State.CALLED && isDelayed()) {
-            boolean takesSnapshot = lags() && call.filter(own -> own.input().equals(StoreCall.SNAPSHOT)).isPresent();
-            run.bench().patience().quiet(takesSnapshot ? Idle.MOMENT : QUICK_CALL, () -> worker.end().isPresent());
+            boolean takesSnapshot = lags()
+                    && call.filter(own -> own.input().equals(StoreCall.SNAPSHOT))
+                            .isPresent();
+            run.bench()
+                    .patience()
+                    .quiet(
+                            takesSnapshot ? Idle.MOMENT : QUICK_CALL,
+                            () -> worker.end().isPresent());
             state = State.BLOCKED;
         }
         if (!isBusy() || (isDelayed() && worker.end().isEmpty())) {

@@ -26,9 +26,7 @@ public final class StoreLinearizable extends Exercise {
                         CURRENT.holdsWhen(
                                 "a lagging copy is read", ReadScenarios::laggingGet, ReadScenarios::getOnANewCopy),
                         LINEARIZABLE
-                                .holdsWhen(
-                                        "two calls overlap",
-                                        ReadScenarios::overlappingCompare)
+                                .holdsWhen("two calls overlap", ReadScenarios::overlappingCompare)
                                 .budget(9)
                                 .parallelism(PARALLELISM),
                         LINEARIZABLE.holdsWhen("three clients call at once", ReadScenarios::threeClients),

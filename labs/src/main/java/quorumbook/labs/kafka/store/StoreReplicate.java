@@ -21,7 +21,9 @@ public final class StoreReplicate extends Exercise {
 
     public StoreReplicate() {
         super(StoreProject.stage(named("kafka/store-replicate"))
-                .onFailure("the calls are linearizable", "Your store returned results that no order of the writes explains.")
+                .onFailure(
+                        "the calls are linearizable",
+                        "Your store returned results that no order of the writes explains.")
                 .on(Topics.ONE_BROKER)
                 .program(COPIES, REPLICATED, DURABLE, ORDERED)
                 .independentSearches(

@@ -70,7 +70,9 @@ final class StoreWalk {
         action("switch-key", 2, writes::switchKey);
         action("replace", 1, this::replaceOldest).when(() -> replaced < COPIES - 1);
         // Without this, each step at which all copies are busy would be a fault.
-        action("wait", 500, () -> {}).when(() -> copies.stream().noneMatch(Copy::isReady)).whenIdle();
+        action("wait", 500, () -> {})
+                .when(() -> copies.stream().noneMatch(Copy::isReady))
+                .whenIdle();
         walk.spacing(2)
                 .busyWhile(() -> copies.stream().anyMatch(Copy::isWorking))
                 .run(STEPS, this::expectInvariants);
@@ -85,7 +87,8 @@ final class StoreWalk {
             }
         }
         action("put-during-lag", 40, () -> writes.put(copy, Writes.Value.NEW), copy)
-                .when(() -> copy.isReady() && copies.stream().anyMatch(other -> other.lags() && !writes.hasOldValue(other)));
+                .when(() -> copy.isReady()
+                        && copies.stream().anyMatch(other -> other.lags() && !writes.hasOldValue(other)));
         if (stage != Stage.REPLICATE) {
             call("get", 3, copy, () -> copy.start(StoreCall.get(writes.key())));
         }
@@ -172,7 +175,9 @@ final class StoreWalk {
             finishCall(copy);
         }
         for (Copy copy : copies) {
-            Copy reader = copy.isReady() ? copy : copies.stream().filter(Copy::isReady).findFirst().orElseThrow();
+            Copy reader = copy.isReady()
+                    ? copy
+                    : copies.stream().filter(Copy::isReady).findFirst().orElseThrow();
             read(reader, copy.takeWrittenKeys());
         }
         store.expectLinearizable();

@@ -201,7 +201,8 @@ final class ConfigScenarios {
         } else {
             run.charge(Configuration.PUBLISHED_ONCE, () -> expectOneWinner(results));
         }
-        published.add(List.copyOf(competing.values()).get(results.indexOf("true")).toString());
+        published.add(
+                List.copyOf(competing.values()).get(results.indexOf("true")).toString());
         competing.clear();
     }
 

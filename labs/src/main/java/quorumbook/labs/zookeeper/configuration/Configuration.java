@@ -53,10 +53,16 @@ public final class Configuration extends Exercise {
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new ConfigScenarios(run).nothingChanges())
                                 .startedEarly(),
-                        REACHES_ALL.holdsWhen("a watcher runs before a call returns", run -> new ConfigScenarios(run).watcherRunsFirst())
+                        REACHES_ALL
+                                .holdsWhen(
+                                        "a watcher runs before a call returns",
+                                        run -> new ConfigScenarios(run).watcherRunsFirst())
                                 .budget(6)
                                 .addedLater(),
-                        REACHES_ALL.holdsInWalks("events happen in a random order", (run, walk) -> new ConfigScenarios(run).randomEvents(walk))
+                        REACHES_ALL
+                                .holdsInWalks(
+                                        "events happen in a random order",
+                                        (run, walk) -> new ConfigScenarios(run).randomEvents(walk))
                                 .budget(4)));
     }
 

@@ -150,7 +150,8 @@ final class DiscoverScenarios {
                     .when(() -> !servers.online().contains(address))
                     .weight(8);
             walk.action("{0} goes offline", () -> servers.stop(server), address)
-                    .when(() -> servers.online().contains(address) && servers.online().size() > 1)
+                    .when(() -> servers.online().contains(address)
+                            && servers.online().size() > 1)
                     .weight(8);
         }
         walk.fault(worker, lostRequest().on(RequestKind.READ));

@@ -54,7 +54,9 @@ public final class Discovery extends Exercise {
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new DiscoverScenarios(run).nothingChanges())
                                 .startedEarly(),
-                        OFFLINE_DROPPED.holdsInWalks("events happen in a random order", (run, walk) -> new DiscoverScenarios(run).walk(walk)))
+                        OFFLINE_DROPPED.holdsInWalks(
+                                "events happen in a random order",
+                                (run, walk) -> new DiscoverScenarios(run).walk(walk)))
                 .onFailure("pick(…)", "Repeated calls of pick() did not return exactly the servers that are online.")
                 .onFailure(
                         "pick() uses the last known list {0}",

@@ -64,7 +64,8 @@ final class LeadScenarios {
                         .startedEarly()
                         .independent(),
                 LeaderFencing.TAKES_OVER
-                        .holdsInWalks("events happen in a random order", (run, walk) -> new LeadScenarios(run).walk(walk))
+                        .holdsInWalks(
+                                "events happen in a random order", (run, walk) -> new LeadScenarios(run).walk(walk))
                         .budget(4)
                         .independent());
     }
@@ -137,7 +138,8 @@ final class LeadScenarios {
         Optional<Event.Reported> newTerm = run.await(
                 TIMEOUT,
                 () -> run.evidence().reports(WRITE).stream()
-                        .filter(write -> write.worker().equals(second.name()) || !write.value().equals(oldTerm.value()))
+                        .filter(write -> write.worker().equals(second.name())
+                                || !write.value().equals(oldTerm.value()))
                         .findFirst(),
                 Optional::isPresent,
                 "a new term begins, with a new token",

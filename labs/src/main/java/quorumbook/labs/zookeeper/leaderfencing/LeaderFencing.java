@@ -68,7 +68,9 @@ public final class LeaderFencing extends Exercise {
                 .onFailure(
                         "each leader has a higher token than the one before",
                         "Your tokens are not guaranteed to grow from one leader to the next.")
-                .onFailure("a new term begins, with a new token", "No candidate began a new term after the leader's session had ended.")
+                .onFailure(
+                        "a new term begins, with a new token",
+                        "No candidate began a new term after the leader's session had ended.")
                 .onFailure("the token is a long", "Your code reported a token that is not a long.");
     }
 

@@ -82,7 +82,8 @@ public final class LoadBalancing extends Exercise {
                         NOT_TWICE
                                 .holdsWhen("the connection is lost", LoadBalancing::loss)
                                 .budget(18),
-                        NOT_LOST.holdsInWalks("events happen in a random order", LoadBalancing::walk).budget(4)));
+                        NOT_LOST.holdsInWalks("events happen in a random order", LoadBalancing::walk)
+                                .budget(4)));
     }
 
     private static Builder withHeadlines(Builder exercise) {
@@ -234,9 +235,13 @@ public final class LoadBalancing extends Exercise {
         for (Worker client : run.workers("client", 2)) {
             Trial.Action choose = () -> pool.expectChosen(client.call(pool.choose()));
             choose.run();
-            walk.action("{0} chooses", choose, client.name()).whenIdle().describesItself().weight(4);
+            walk.action("{0} chooses", choose, client.name())
+                    .whenIdle()
+                    .describesItself()
+                    .weight(4);
             if (!pool.mayUseLock(client)) {
-                Disturbance others = Disturbance.change("other clients choose three times", () -> pool.chooseAsOthers(3));
+                Disturbance others =
+                        Disturbance.change("other clients choose three times", () -> pool.chooseAsOthers(3));
                 walk.fault(client, others.on(RequestKind.WRITE).beforeRequest());
             }
         }
@@ -245,7 +250,8 @@ public final class LoadBalancing extends Exercise {
                     .when(() -> !pool.servers().contains(server))
                     .weight(2);
             walk.action("{0} leaves", () -> pool.remove(server), server)
-                    .when(() -> pool.servers().contains(server) && pool.servers().size() > 1)
+                    .when(() ->
+                            pool.servers().contains(server) && pool.servers().size() > 1)
                     .weight(2);
         }
         walk.run(STEPS, run::settle);

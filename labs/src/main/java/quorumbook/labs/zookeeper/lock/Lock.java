@@ -57,7 +57,8 @@ public final class Lock extends Exercise {
                                         LockScenarios::holderLosesItsZnode,
                                         LockScenarios::secondHolderExpires)
                                 .startedEarly(),
-                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new LockWalk(run).play(walk))
+                        FOLLOWS.holdsInWalks(
+                                        "events happen in a random order", (run, walk) -> new LockWalk(run).play(walk))
                                 .budget(6)));
     }
 

@@ -90,8 +90,12 @@ final class Member {
         inWalk = true;
         Callable<Boolean> isReady = () -> expected.containsKey(name) && unfinished.isEmpty();
         walk.action("{0} joins", this::join, name).when(() -> !hasJoined).weight(2);
-        walk.action("{0} changes its status", this::changeStatus, name).when(isReady).weight(6);
-        walk.action("the session of {0} expires", this::beginExpiry, name).when(isReady).weight(3);
+        walk.action("{0} changes its status", this::changeStatus, name)
+                .when(isReady)
+                .weight(6);
+        walk.action("the session of {0} expires", this::beginExpiry, name)
+                .when(isReady)
+                .weight(3);
         walk.action("{0} leaves", this::leave, name).when(isReady);
         walk.action("{0} crashes, and its session ends", this::crash, name).when(isReady);
     }

@@ -53,13 +53,17 @@ public final class Membership extends Exercise {
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new GroupScenarios(run).nothingChanges())
                                 .startedEarly(),
-                        REJOINS.holdsWhen("the old znode outlives Expired", run -> new GroupScenarios(run).earlyExpiry())
+                        REJOINS.holdsWhen(
+                                        "the old znode outlives Expired", run -> new GroupScenarios(run).earlyExpiry())
                                 .budget(6)
                                 .addedLater(),
                         STATUS_IS_SEEN
-                                .holdsInWalks("events happen in a random order", (run, walk) -> new GroupScenarios(run).walk(walk))
+                                .holdsInWalks(
+                                        "events happen in a random order",
+                                        (run, walk) -> new GroupScenarios(run).walk(walk))
                                 .budget(6))
-                .onFailure("{1} has a znode in its new session", "A member had no znode after its old session had ended.")
+                .onFailure(
+                        "{1} has a znode in its new session", "A member had no znode after its old session had ended.")
                 .onFailure(
                         "the last report(\"members\", …)",
                         "The reported members or their statuses were not the expected ones.")

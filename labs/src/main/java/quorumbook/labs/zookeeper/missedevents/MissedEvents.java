@@ -100,10 +100,14 @@ public final class MissedEvents extends Exercise {
                         NO_POLLING
                                 .holdsWhen("nothing changes", run -> new MirrorScenarios(run).nothingChanges())
                                 .startedEarly(),
-                        FOLLOWS.holdsWhen("a watcher runs before a call returns", run -> new MirrorScenarios(run).watcherRunsFirst())
+                        FOLLOWS.holdsWhen(
+                                        "a watcher runs before a call returns",
+                                        run -> new MirrorScenarios(run).watcherRunsFirst())
                                 .budget(6)
                                 .addedLater(),
-                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new MirrorScenarios(run).randomEvents(walk))
+                        FOLLOWS.holdsInWalks(
+                                        "events happen in a random order",
+                                        (run, walk) -> new MirrorScenarios(run).randomEvents(walk))
                                 .budget(6))
                 .onFailure(
                         "the last report(\"mirror\", …)",

@@ -46,10 +46,14 @@ public final class OneShotWatches extends Exercise {
                                 .startedEarly(),
                         NEWEST.holdsWhen("the value changes many times", run -> new FollowScenarios(run).bursts())
                                 .alsoTests(VALUES_WERE_READ, NO_POLLING),
-                        NEWEST.holdsWhen("a watcher runs before a call returns", run -> new FollowScenarios(run).watcherRunsFirst())
+                        NEWEST.holdsWhen(
+                                        "a watcher runs before a call returns",
+                                        run -> new FollowScenarios(run).watcherRunsFirst())
                                 .budget(6)
                                 .addedLater(),
-                        NEWEST.holdsInWalks("events happen in a random order", (run, walk) -> new FollowScenarios(run).randomEvents(walk))
+                        NEWEST.holdsInWalks(
+                                        "events happen in a random order",
+                                        (run, walk) -> new FollowScenarios(run).randomEvents(walk))
                                 .budget(4)));
     }
 

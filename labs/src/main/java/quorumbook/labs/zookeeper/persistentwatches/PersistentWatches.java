@@ -48,10 +48,14 @@ public final class PersistentWatches extends Exercise {
                                 "a znode changes while the cache loads",
                                 run -> new CacheScenarios(run).changesWhileLoading(),
                                 run -> new CacheScenarios(run).changeDuringFirstReport()),
-                        NO_GAP.holdsWhen("a watcher runs before a call returns", run -> new CacheScenarios(run).watcherRunsFirst())
+                        NO_GAP.holdsWhen(
+                                        "a watcher runs before a call returns",
+                                        run -> new CacheScenarios(run).watcherRunsFirst())
                                 .budget(9)
                                 .addedLater(),
-                        FOLLOWS.holdsInWalks("events happen in a random order", (run, walk) -> new CacheScenarios(run).randomEvents(walk))
+                        FOLLOWS.holdsInWalks(
+                                        "events happen in a random order",
+                                        (run, walk) -> new CacheScenarios(run).randomEvents(walk))
                                 .budget(6)));
     }
 

@@ -5,7 +5,6 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Worker;
-import quorumbook.labs.kit.Znodes;
 
 /** The first master is paused and replaced by the second. Cases share JVMs, so a pause holds the master's traffic in both directions. */
 final class FencingScenarios extends SchedulerScenario {
@@ -97,9 +96,9 @@ final class FencingScenarios extends SchedulerScenario {
         if (loss == Loss.EXPIRY) {
             run.step("the session of {0} expires", master::expireSessions, master.name());
         } else {
-                run.step(
-                        "an operator deletes the election znode of {0}",
-                        () -> masters.removeFromElection(master), master.name());
+            run.step(
+                    "an operator deletes the election znode of {0}",
+                    () -> masters.removeFromElection(master), master.name());
         }
     }
 

@@ -5,15 +5,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.WalkAction;
 import quorumbook.labs.kit.Worker;
-import quorumbook.labs.text.WorkerNames;
 
 /** What may happen to the masters in a random walk, and the rule that only one of them writes. */
 final class MasterActions {
@@ -58,13 +55,17 @@ final class MasterActions {
     }
 
     private void declarePauses() {
-        action("{0} pauses", master -> isFirst(master) && !walk.isPaused(master), walk::pause).weight(2);
+        action("{0} pauses", master -> isFirst(master) && !walk.isPaused(master), walk::pause)
+                .weight(2);
         action("{0} wakes", walk::isPaused, walk::resume).weight(2);
-        action("the session of {0} expires", this::isInElection, Worker::expireSessions).weight(2);
-        action("an operator deletes the election znode of {0}", this::isFirst, master -> {
-                    removedByOperator.add(master);
-                    masters.removeFromElection(master);
-                })
+        action("the session of {0} expires", this::isInElection, Worker::expireSessions)
+                .weight(2);
+        action(
+                        "an operator deletes the election znode of {0}",
+                        this::isFirst, master -> {
+                            removedByOperator.add(master);
+                            masters.removeFromElection(master);
+                        })
                 .weight(3);
     }
 
@@ -110,17 +111,21 @@ final class MasterActions {
     /** Replies to different masters are recorded in no certain order, so this compares with what the previous call has seen. */
     void expectOneWriter() throws Exception {
         Map<Worker, Integer> requests = new HashMap<>();
-        masters.running().forEach(master -> requests.put(master, run.requests(master).size()));
+        masters.running()
+                .forEach(master -> requests.put(master, run.requests(master).size()));
         List<Masters.ElectionZnode> election = masters.election();
         Map<Worker, Seen> now = new HashMap<>();
         requests.forEach((master, count) -> {
             List<Masters.ElectionZnode> owned =
                     election.stream().filter(znode -> znode.belongsTo(master)).toList();
-            boolean keptItsPlace = !owned.isEmpty() && owned.equals(before(master).owned());
+            boolean keptItsPlace =
+                    !owned.isEmpty() && owned.equals(before(master).owned());
             if (keptItsPlace && before(master).isActive()) {
-                requests.forEach((other, end) -> masters.expectNoWrite(other, before(other).requests(), end, master));
+                requests.forEach((other, end) ->
+                        masters.expectNoWrite(other, before(other).requests(), end, master));
             }
-            boolean hasWorked = before(master).isActive() || masters.hasAssigned(master, before(master).requests(), count);
+            boolean hasWorked = before(master).isActive()
+                    || masters.hasAssigned(master, before(master).requests(), count);
             now.put(master, new Seen(owned, count, keptItsPlace && hasWorked));
         });
         lastSeen = now;

@@ -1,10 +1,8 @@
 package quorumbook.labs.zookeeper.scheduler;
 
-import quorumbook.labs.text.WorkerNames;
-import quorumbook.labs.kit.Znodes;
-import java.util.Comparator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +17,9 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.probe.SessionProbe;
+import quorumbook.labs.text.WorkerNames;
 
 /** The copies of the learner's program in one case. The kit calls each a {@link Worker}; the scheduler's workers are in {@link Jobs}. */
 final class Masters {
@@ -155,14 +155,17 @@ final class Masters {
 
     /** Whether the server has carried out a write of this master below {@code election}. */
     boolean hasJoined(Worker master) {
-        return writtenPaths(master, 0, Integer.MAX_VALUE).anyMatch(path -> path.startsWith(jobs.path(Jobs.ELECTION, "")));
+        return writtenPaths(master, 0, Integer.MAX_VALUE)
+                .anyMatch(path -> path.startsWith(jobs.path(Jobs.ELECTION, "")));
     }
 
     /** Gives the standby time to write, and fails if a request after its first {@code skipped} has changed anything. */
     void expectNoChange(Worker standby, int skipped, Worker active) throws Exception {
         Waited waited = run.bench()
                 .patience()
-                .quiet(TIME_TO_WRITE, () -> firstChange(standby, skipped, Integer.MAX_VALUE).isPresent());
+                .quiet(
+                        TIME_TO_WRITE,
+                        () -> firstChange(standby, skipped, Integer.MAX_VALUE).isPresent());
         int requests = run.requests(standby).size();
         if (electionZnodes(active).isEmpty()) {
             run.expect(
@@ -181,13 +184,15 @@ final class Masters {
 
     /** Judges the standby's requests in that range of indexes. */
     void expectNoWrite(Worker standby, int from, int to, Worker active) {
-        firstChange(standby, from, to).filter(path -> !standby.equals(active)).ifPresent(path -> run.expect(
-                false,
-                "only the active master changes anything outside election",
-                "{0} changed {1} while {2} was the elected master",
-                standby.name(),
-                path,
-                active.name()));
+        firstChange(standby, from, to)
+                .filter(path -> !standby.equals(active))
+                .ifPresent(path -> run.expect(
+                        false,
+                        "only the active master changes anything outside election",
+                        "{0} changed {1} while {2} was the elected master",
+                        standby.name(),
+                        path,
+                        active.name()));
     }
 
     private Optional<String> firstChange(Worker master, int from, int to) {

@@ -22,11 +22,9 @@ public final class SchedulerAssign extends Exercise {
                                         run -> new AssignScenarios(run).firstTask(),
                                         run -> new AssignScenarios(run).tasksArrive())
                                 .budget(18),
-                        EARLY.holdsWhen(
-                                        "the tasks are there first",
-                                        run -> new AssignScenarios(run).tasksComeFirst())
+                        EARLY.holdsWhen("the tasks are there first", run -> new AssignScenarios(run).tasksComeFirst())
                                 .budget(15),
                         Stages.silence(NO_POLLING),
-SchedulerWalk.proving(ASSIGNED, SchedulerWalk.Stage.ASSIGN)));
+                        SchedulerWalk.proving(ASSIGNED, SchedulerWalk.Stage.ASSIGN)));
     }
 }

@@ -23,11 +23,9 @@ public final class SchedulerReassign extends Exercise {
                                         run -> new ReassignScenarios(run).chosenWorkerDies(),
                                         run -> new ReassignScenarios(run).lastWorkerDies())
                                 .budget(33),
-                        FINISHED.holdsWhen(
-                                "workers finish tasks",
-                                run -> new ReassignScenarios(run).tasksFinish()),
+                        FINISHED.holdsWhen("workers finish tasks", run -> new ReassignScenarios(run).tasksFinish()),
                         Stages.repeatFirst(1, EARLIER),
                         Stages.silence(EARLIER),
-SchedulerWalk.proving(MOVED, SchedulerWalk.Stage.REASSIGN)));
+                        SchedulerWalk.proving(MOVED, SchedulerWalk.Stage.REASSIGN)));
     }
 }

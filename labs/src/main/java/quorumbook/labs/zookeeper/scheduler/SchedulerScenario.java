@@ -1,14 +1,12 @@
 package quorumbook.labs.zookeeper.scheduler;
 
-import java.util.concurrent.Callable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
 import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;

@@ -29,6 +29,7 @@ public final class SchedulerTakeOver extends Exercise {
                                 .budget(33),
                         Stages.repeatFirst(2, EARLIER),
                         Stages.silence(EARLIER, run -> new TakeOverScenarios(run).nothingChanges()),
-SchedulerWalk.proving(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER).keep(19)));
+                        SchedulerWalk.proving(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)
+                                .keep(19)));
     }
 }

@@ -2,8 +2,6 @@ package quorumbook.labs.zookeeper.scheduler;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Search;
@@ -53,7 +51,8 @@ final class SchedulerWalk extends SchedulerScenario {
             then(() -> masters.start(first));
             masterActions.declare(first, stage == Stage.FENCING);
         }
-        walk.spacing(1, 2, 1, 4, 1, 10).busyWhile(() -> !tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected())
+        walk.spacing(1, 2, 1, 4, 1, 10)
+                .busyWhile(() -> !tracker.waitingTasks().isEmpty() && masterActions.isWorkExpected())
                 .run(STEPS, this::expectInvariants);
     }
 
@@ -78,7 +77,8 @@ final class SchedulerWalk extends SchedulerScenario {
         walk.actionOnOneOf("worker {0} dies while it runs a task", this::busyWorkers, this::killWorker)
                 .when(() -> stage != Stage.ASSIGN)
                 .weight(2);
-        WalkAction finish = walk.actionOnOneOf("worker {0} finishes its oldest task", this::busyWorkers, jobs::finishTask)
+        WalkAction finish = walk.actionOnOneOf(
+                        "worker {0} finishes its oldest task", this::busyWorkers, jobs::finishTask)
                 .weight(2);
         if (stage == Stage.ASSIGN) {
             // Only the second lesson teaches the race with a task that finishes.

@@ -42,11 +42,7 @@ final class TakeOverScenarios extends SchedulerScenario {
 
     void crashAtWork() throws Exception {
         then(() -> masters.start(second));
-        run.disturb(
-                first,
-                crashAfterWrite(),
-                crashAfterCreate(() -> join("w0")),
-                crashAfterCreate(() -> finish("w2")));
+        run.disturb(first, crashAfterWrite(), crashAfterCreate(() -> join("w0")), crashAfterCreate(() -> finish("w2")));
         then(() -> die("w1"));
         then(() -> join("w3"));
         then(this::submit);
@@ -67,8 +63,7 @@ final class TakeOverScenarios extends SchedulerScenario {
 
     /** A crash at a read leaves the same znodes as one after the write before it. */
     private Disturbance crashAfterWrite() {
-        return Disturbance.disconnection(
-                        "{0} crashes, and its session ends", () -> masters.crash(first), first.name())
+        return Disturbance.disconnection("{0} crashes, and its session ends", () -> masters.crash(first), first.name())
                 .on(RequestKind.WRITE);
     }
 

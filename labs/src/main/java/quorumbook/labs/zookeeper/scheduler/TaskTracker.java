@@ -75,7 +75,9 @@ final class TaskTracker {
     }
 
     synchronized List<String> foldersOfDeadWorkers() {
-        return folders.stream().filter(worker -> !liveWorkers.contains(worker) && !unnoticed.contains(worker)).toList();
+        return folders.stream()
+                .filter(worker -> !liveWorkers.contains(worker) && !unnoticed.contains(worker))
+                .toList();
     }
 
     /** A worker that joins and dies between two requests may be in none of the master's lists. Its folder may stay for now. */

@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.prove;
 
-import quorumbook.labs.SearchListener;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import quorumbook.labs.SearchListener;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.course.Book;

@@ -1,11 +1,11 @@
 package quorumbook.repl.grading.prove;
 
-import quorumbook.labs.history.Event;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
+import quorumbook.labs.history.Event;
 import quorumbook.repl.grading.prove.ProofResult.Status;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -30,7 +30,8 @@ public final class ProofOutput {
         Page.Writing page = Page.writing()
                 .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), words(result));
         if (namesCases) {
-            failedCase(result).ifPresent(id -> page.verbatim(Tone.PLAIN, "    The failing case is \"%s\".".formatted(id)));
+            failedCase(result)
+                    .ifPresent(id -> page.verbatim(Tone.PLAIN, "    The failing case is \"%s\".".formatted(id)));
         }
         if (!result.detail().isEmpty() && !repeats) {
             page.verbatim(Tone.PLAIN, result.detail().indent(4).stripTrailing());
