@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooDefs;
@@ -60,6 +62,22 @@ final class Jobs {
         } catch (KeeperException.NoNodeException e) {
             return List.of();
         }
+    }
+
+    /** Reads these znodes in one request, and returns those that exist by their paths. */
+    Map<String, OpResult.GetDataResult> read(List<String> paths) throws KeeperException, InterruptedException {
+        List<OpResult> results =
+                bench.zooKeeper().multi(paths.stream().map(Op::getData).toList());
+        Map<String, OpResult.GetDataResult> found = new TreeMap<>();
+        for (int index = 0; index < results.size(); index++) {
+            if (results.get(index) instanceof OpResult.GetDataResult znode) {
+                found.put(paths.get(index), znode);
+            } else if (results.get(index) instanceof OpResult.ErrorResult error
+                    && error.getErr() != KeeperException.Code.NONODE.intValue()) {
+                throw KeeperException.create(KeeperException.Code.get(error.getErr()), paths.get(index));
+            }
+        }
+        return found;
     }
 
     /** The command of each task that was submitted. */

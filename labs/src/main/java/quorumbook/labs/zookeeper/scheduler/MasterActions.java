@@ -1,6 +1,5 @@
 package quorumbook.labs.zookeeper.scheduler;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +25,7 @@ final class MasterActions {
     private record Seen(List<Masters.ElectionZnode> owned, int requests, boolean isActive) {}
 
     private interface Condition {
-        boolean holdsFor(Worker master) throws Exception;
+        boolean holdsFor(Worker master, List<Masters.ElectionZnode> election);
     }
 
     MasterActions(Case run, Walk walk, Masters masters) {
@@ -43,7 +42,9 @@ final class MasterActions {
         action("{0} crashes, and its session ends", this::isFirst, masters::crash)
                 .when(() -> masters.running().size() > 1)
                 .weight(withPauses ? 1 : 3);
-        action("{0} crashes as a standby, and its session ends", master -> !isFirst(master), masters::crash)
+        action(
+                        "{0} crashes as a standby, and its session ends",
+                        (master, election) -> !isFirst(master, election), masters::crash)
                 .when(() -> masters.running().size() == MAX_RUNNING);
         if (withPauses) {
             declarePauses();
@@ -55,9 +56,10 @@ final class MasterActions {
     }
 
     private void declarePauses() {
-        action("{0} pauses", master -> isFirst(master) && !walk.isPaused(master), walk::pause)
+        action("{0} pauses", (master, election) -> isFirst(master, election) && !walk.isPaused(master), walk::pause)
                 .weight(2);
-        action("{0} wakes", walk::isPaused, walk::resume).weight(2);
+        action("{0} wakes", (master, election) -> walk.isPaused(master), walk::resume)
+                .weight(2);
         action("the session of {0} expires", this::isInElection, Worker::expireSessions)
                 .weight(2);
         action(
@@ -77,22 +79,19 @@ final class MasterActions {
     }
 
     private List<Worker> running(Condition condition) throws Exception {
-        List<Worker> matching = new ArrayList<>();
-        for (Worker master : masters.running()) {
-            if (condition.holdsFor(master)) {
-                matching.add(master);
-            }
-        }
-        return matching;
+        List<Masters.ElectionZnode> election = masters.election();
+        return masters.running().stream()
+                .filter(master -> condition.holdsFor(master, election))
+                .toList();
     }
 
-    private boolean isInElection(Worker master) throws Exception {
-        return !masters.electionZnodes(master).isEmpty();
+    private boolean isInElection(Worker master, List<Masters.ElectionZnode> election) {
+        return election.stream().anyMatch(znode -> znode.belongsTo(master));
     }
 
     /** The lesson does not require a standby to notice that its znode was deleted. */
-    private boolean isFirst(Worker master) throws Exception {
-        return masters.election().stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
+    private boolean isFirst(Worker master, List<Masters.ElectionZnode> election) {
+        return election.stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
     }
 
     /** A paused master may be the elected one, and one whose znode was deleted need not have noticed that. */
@@ -100,8 +99,8 @@ final class MasterActions {
         boolean someoneCanWork = false;
         for (Worker master : masters.running()) {
             if (!walk.isPaused(master)) {
-                someoneCanWork |= !removedByOperator.contains(master) || isInElection(master);
-            } else if (isInElection(master)) {
+                someoneCanWork |= !removedByOperator.contains(master) || isInElection(master, masters.election());
+            } else if (isInElection(master, masters.election())) {
                 return false;
             }
         }

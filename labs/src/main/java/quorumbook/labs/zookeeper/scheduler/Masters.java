@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.data.Stat;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
@@ -124,13 +123,12 @@ final class Masters {
     /** The ephemeral children of {@code election}, oldest first. */
     List<ElectionZnode> election() throws KeeperException, InterruptedException {
         List<ElectionZnode> all = new ArrayList<>();
-        for (String child : jobs.children(Jobs.ELECTION)) {
-            String path = jobs.path(Jobs.ELECTION, child);
-            Stat stat = run.bench().zooKeeper().exists(path, false);
-            if (stat != null && stat.getEphemeralOwner() != 0) {
-                all.add(new ElectionZnode(path, stat.getCzxid(), stat.getEphemeralOwner()));
-            }
-        }
+        jobs.read(jobs.children(Jobs.ELECTION).stream()
+                        .map(child -> jobs.path(Jobs.ELECTION, child))
+                        .toList())
+                .forEach((path, znode) -> all.add(new ElectionZnode(
+                        path, znode.getStat().getCzxid(), znode.getStat().getEphemeralOwner())));
+        all.removeIf(znode -> znode.session() == 0);
         all.sort(Comparator.comparingLong(ElectionZnode::czxid));
         return all;
     }

@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Trial;
@@ -87,29 +85,23 @@ abstract class SchedulerScenario {
     }
 
     final void expectCommands() throws Exception {
-        for (Map.Entry<String, String> task : new TreeMap<>(jobs.commands()).entrySet()) {
-            Optional<String> worker = tracker.workerOf(task.getKey());
-            if (worker.isPresent()) {
-                read(jobs.path(Jobs.ASSIGN, worker.get(), task.getKey()))
-                        .ifPresent(data -> run.expect(
-                                data.equals(task.getValue()),
-                                "the assignment of {0} holds its command \"{1}\"",
-                                "it holds \"{2}\"",
-                                task.getKey(),
-                                task.getValue(),
-                                data));
-            }
-        }
+        Map<String, String> commands = jobs.commands();
+        List<String> assignments = commands.keySet().stream()
+                .flatMap(task -> tracker.workerOf(task).map(worker -> jobs.path(Jobs.ASSIGN, worker, task)).stream())
+                .toList();
+        jobs.read(assignments).forEach((path, znode) -> {
+            String task = path.substring(path.lastIndexOf('/') + 1);
+            String command = Objects.requireNonNull(commands.get(task));
+            String data = znode.getData() == null ? "" : new String(znode.getData(), UTF_8);
+            run.expect(
+                    data.equals(command),
+                    "the assignment of {0} holds its command \"{1}\"",
+                    "it holds \"{2}\"",
+                    task,
+                    command,
+                    data);
+        });
         expectNoMistake();
-    }
-
-    private Optional<String> read(String path) throws KeeperException, InterruptedException {
-        try {
-            byte[] data = run.bench().zooKeeper().getData(path, false, null);
-            return Optional.of(data == null ? "" : new String(data, UTF_8));
-        } catch (KeeperException.NoNodeException e) {
-            return Optional.empty();
-        }
     }
 
     private void awaitNone(Callable<List<String>> names, String expected, String actual) throws Exception {

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +49,9 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
 
     // Used by one call at a time.
     private final Set<ByteBuffer> defined = new HashSet<>();
+    /** A random walk makes hundreds of calls, and hashing all class files for each would take most of their time. */
+    private final Set<byte[]> seenArrays = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private final Set<String> opened = new HashSet<>();
     private boolean initialized;
 
@@ -79,7 +84,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     /** The call's class definitions that this worker has not got yet. */
     final List<byte[]> newDefinitions(CompiledCall call) {
         return call.definitions().stream()
-                .filter(each -> defined.add(ByteBuffer.wrap(each)))
+                .filter(each -> seenArrays.add(each) && defined.add(ByteBuffer.wrap(each)))
                 .toList();
     }
 
