@@ -101,14 +101,7 @@ final class Copy {
     /** The current call must return, unless this copy is delayed. */
     void finishCall() throws Exception {
         if (state == State.CALLED && isDelayed()) {
-            boolean takesSnapshot = lags()
-                    && call.filter(own -> own.input().equals(StoreCall.SNAPSHOT))
-                            .isPresent();
-            run.bench()
-                    .patience()
-                    .quiet(
-                            takesSnapshot ? Idle.MOMENT : QUICK_CALL,
-                            () -> worker.end().isPresent());
+            awaitQuickReturn();
             state = State.BLOCKED;
         }
         if (!isBusy() || (isDelayed() && worker.end().isEmpty())) {
@@ -126,6 +119,16 @@ final class Copy {
         } else if (ended.equals(StoreCall.SNAPSHOT) && lags() && logEndBeforePut > 0) {
             store.awaitDeleted(logEndBeforePut);
         }
+    }
+
+    private void awaitQuickReturn() throws InterruptedException {
+        boolean takesSnapshot = lags()
+                && call.filter(own -> own.input().equals(StoreCall.SNAPSHOT)).isPresent();
+        run.bench()
+                .patience()
+                .quiet(
+                        takesSnapshot ? Idle.MOMENT : QUICK_CALL,
+                        () -> worker.end().isPresent());
     }
 
     /** The key of the write that has returned since the last use of this method, if there is one. */

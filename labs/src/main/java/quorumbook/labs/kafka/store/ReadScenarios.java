@@ -35,9 +35,9 @@ final class ReadScenarios {
         store.expectLinearizable(store.copy(2));
     }
 
+    /** The only write is at offset 0, which a copy may take for applied before it has read anything. */
     static void getOnANewCopy(Case run) throws Exception {
         Store store = Store.of(run, 1);
-        store.call(store.copy(1), store.put("x", "1"));
         Worker late = store.newCopy();
         Lag lag = Lag.begin(run, late);
         store.launch(late);
