@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Waited;
 import quorumbook.labs.search.Trace;
 
 /**
@@ -36,6 +37,17 @@ record CaseResult(
     /** The event that shows the failure. */
     Optional<Event> lastEvent() {
         return failure.map(events -> events.get(events.size() - 1));
+    }
+
+    boolean timedOut() {
+        return lastEvent().flatMap(CaseResult::timeoutOf).isPresent();
+    }
+
+    private static Optional<Waited> timeoutOf(Event failure) {
+        if (failure instanceof Event.Called call) {
+            return call.timeout();
+        }
+        return failure instanceof Event.Violated violation ? violation.timeout() : ((Event.Awaited) failure).timeout();
     }
 
     /** What failed, and after how many of the lab's actions. It has no paths or values, which differ between runs. */

@@ -25,6 +25,8 @@ final class SearchRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SearchRunner.class);
     private static final int SHORT_TIMEOUT_DIVISOR = 3;
 
+    /** If a walk ends in a timeout, each round of shrinking has to wait for it. */
+    private static final int SHRINKING_TIMEOUT_DIVISOR = 10;
     /** Far more than a trial can run. An author may write Integer.MAX_VALUE for a budget without a limit. */
     private static final int MAX_CASES = 1_000_000;
 
@@ -191,10 +193,13 @@ final class SearchRunner implements AutoCloseable {
     /** Ends the trial if a shorter walk fails too. That may depend on timing, so the whole walk is repeated if it does not. */
     private void confirmShrunk(Search search, CaseResult first, SearchLog log) throws Exception {
         trial.bench().phase(Message.of("looking for a shorter case that fails, when {0}", search.phase));
+        int divisor = first.timedOut() ? SHRINKING_TIMEOUT_DIVISOR : timeoutDivisor();
         Plan shrunk = WalkReruns.shrink(
                 search,
                 first,
-                (task, cancelled) -> runShared(search, task.plan(), trial.reserveCaseNumbers(1), cancelled));
+                (task, cancelled) -> runCase(
+                        search,
+                        new Case.Setting(task.plan(), trial.reserveCaseNumbers(1), shared, divisor, false, cancelled)));
         LOG.info("The failing walk was shrunk to {}.", shrunk);
         CaseResult result = repeat(search, shrunk);
         if (result.failure().isPresent()) {
@@ -240,12 +245,13 @@ final class SearchRunner implements AutoCloseable {
     }
 
     private CaseResult runWithOthers(CaseTask task, BooleanSupplier cancelled) {
-        return runShared(searches.get(task.search()), task.plan(), numberOf(task), cancelled);
+        return runCase(
+                searches.get(task.search()),
+                new Case.Setting(task.plan(), numberOf(task), shared, timeoutDivisor(), false, cancelled));
     }
 
-    private CaseResult runShared(Search search, Plan plan, int number, BooleanSupplier cancelled) {
-        int divisor = pool.hasDismissedAFailure() ? 1 : SHORT_TIMEOUT_DIVISOR;
-        return runCase(search, new Case.Setting(plan, number, shared, divisor, false, cancelled));
+    private int timeoutDivisor() {
+        return pool.hasDismissedAFailure() ? 1 : SHORT_TIMEOUT_DIVISOR;
     }
 
     /**
