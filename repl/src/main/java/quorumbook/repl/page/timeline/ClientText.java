@@ -18,6 +18,8 @@ import quorumbook.labs.output.ThreadState;
 final class ClientText {
     /** The agent notes no more calls of one worker. */
     private static final int MAX_CALLS = 2_000;
+    /** A program may give each of many clients a random id. */
+    private static final int MAX_VALUES = 3;
 
     private ClientText() {}
 
@@ -42,7 +44,8 @@ final class ClientText {
                     .filter(setting -> setting.name().equals("group.id")
                             ? groups > 1 || given.values().values().stream().noneMatch(setting.value()::contains)
                             : isWorthShowing(type, setting, transactional))
-                    .forEach(setting -> owners.computeIfAbsent(describe(setting, names), any -> new ArrayList<>())
+                    .forEach(setting -> owners.computeIfAbsent(
+                                    describe(setting, ofType, names), any -> new ArrayList<>())
                             .add(each)));
             if (!owners.isEmpty()) {
                 texts.add(Message.of(
@@ -97,7 +100,15 @@ final class ClientText {
                 };
     }
 
-    private static String describe(ClientSettings.Setting setting, ShortNames names) {
+    private static String describe(
+            ClientSettings.Setting setting, List<Event.ClientCreated> clients, ShortNames names) {
+        long values = clients.stream()
+                .flatMap(each -> each.client().value(setting.name()).stream())
+                .distinct()
+                .count();
+        if (values > MAX_VALUES) {
+            return Message.of("{0} has {1} different values", setting.name(), values);
+        }
         String value = names.apply(setting.value().replaceAll("(class )?org\\.apache\\.kafka\\.([a-z]+\\.)+", ""));
         return setting.origin() == ClientSettings.Origin.DEFAULT
                 ? Message.of("{0}={1} (default)", setting.name(), value)
