@@ -32,7 +32,15 @@ final class Lag {
 
     /** Afterwards, new records need another fetch. A program that polls only during a call may not be fetching at all. */
     void awaitFetch() throws InterruptedException {
-        run.bench().patience().quiet(Store.HOLD, () -> links.stream().anyMatch(link -> link.heldReplies() > 0));
+        // A copy that is starting has to create its clients first.
+        run.bench()
+                .patience()
+                .holds(Worker.REACTION_TIMEOUT, () -> hasFetched() || copy.end().isPresent());
+        run.bench().patience().quiet(Store.HOLD, this::hasFetched);
+    }
+
+    private boolean hasFetched() {
+        return links.stream().anyMatch(link -> link.heldReplies() > 0);
     }
 
     /** Whether the copy's current call ends in that time. Only a moment of it grows on a busy machine, since calls may have timeouts. */
