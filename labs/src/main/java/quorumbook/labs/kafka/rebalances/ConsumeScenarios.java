@@ -139,6 +139,15 @@ final class ConsumeScenarios {
         expectReplacementContinues();
     }
 
+    void stopDuringAPollWithRecords() throws Exception {
+        holdFirstInABacklog(2 * PARTITIONS, PARTITIONS);
+        run.faultStep(
+                "{0} is asked to stop, just after its next test of running",
+                () -> service.askToStopAfterItsNextTest(first), first.name());
+        first.release();
+        expectReplacementContinues();
+    }
+
     /**
      * Only a rebalance of the classic protocol refuses the commits of partitions that stay. Member 2 is killed before it gets a
      * partition, so no record may be repeated.

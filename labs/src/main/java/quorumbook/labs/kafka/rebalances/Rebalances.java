@@ -43,7 +43,8 @@ public final class Rebalances extends Exercise {
                                         "an instance restarts",
                                         run -> new ConsumeScenarios(run).restart(),
                                         run -> new ConsumeScenarios(run).stopAnywhere(),
-                                        run -> new ConsumeScenarios(run).stopDuringARebalance())
+                                        run -> new ConsumeScenarios(run).stopDuringARebalance(),
+                                        run -> new ConsumeScenarios(run).stopDuringAPollWithRecords())
                                 .budget(6)
                                 .parallelism(PARALLELISM)
                                 .startedEarly(),

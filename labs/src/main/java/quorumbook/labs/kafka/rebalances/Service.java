@@ -43,8 +43,9 @@ final class Service {
 
     Worker start(String name, String instance) throws Exception {
         Worker worker = group.member(name);
-        Call isRunning = Call.of("System.getProperty", topic + name)
-                .as("(java.util.function.BooleanSupplier) () -> {0} == null");
+        Call isRunning = Call.of("String.valueOf", topic + name)
+                .as("(java.util.function.BooleanSupplier) () -> System.getProperties().replace({0}, \"soon\", \"stop\")"
+                        + " || !\"stop\".equals(System.getProperty({0}))");
         run.step(
                 "{0} starts as instance {1}",
                 () -> worker.start(Call.of("consume", topic, group.id(), instance, isRunning)),
@@ -59,6 +60,12 @@ final class Service {
         running.remove(worker);
         jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "stop"));
         Eventually.pause(SHORT_DELAY, "another thread of the program notices the stop");
+    }
+
+    /** Lets {@code running} be true once more, so that the program begins another poll. */
+    void askToStopAfterItsNextTest(Worker worker) throws Exception {
+        running.remove(worker);
+        jvm.evaluate(Call.of("System.setProperty", topic + worker.name(), "soon"));
     }
 
     /** Ends the worker when its method has returned. */
