@@ -131,6 +131,25 @@ final class ConfigScenarios {
         }
     }
 
+    /** The second publisher may have to wait for the first one's lock, so it need not return. */
+    void lostWriteInARace() throws Exception {
+        publish();
+        Worker other = run.worker("publisher 2").prepare();
+        Trial.Action compete = () ->
+                other.start(publication(2, settings(3))).awaitEnd(run.bench().patience(), Idle.MOMENT.multipliedBy(4));
+        run.disturb(
+                publisher,
+                disconnection("this request is lost, and publisher 2 publishes the same revision", compete)
+                        .beforeRequest()
+                        .on(RequestKind.WRITE)
+                        .where(request -> !run.wasDisturbed()));
+        String result = publisher.tryCall(publication(2, settings(2))).value();
+        run.stopDisturbing();
+        if (run.wasDisturbed() && result.equals("true") && other.end().isPresent()) {
+            expectOneWinner(List.of(result, other.awaitReturn()));
+        }
+    }
+
     void disconnectionWhileIdle() throws Exception {
         start();
         then(() -> follower.cutOff(this::publish));

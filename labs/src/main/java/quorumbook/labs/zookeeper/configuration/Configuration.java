@@ -42,8 +42,10 @@ public final class Configuration extends Exercise {
                                 "two publishers publish the same revision", run -> new ConfigScenarios(run).race()),
                         PUBLISHED_ONCE
                                 .holdsWhen(
-                                        "a publisher loses its connection", run -> new ConfigScenarios(run).lostWrite())
-                                .budget(6),
+                                        "a publisher loses its connection",
+                                        run -> new ConfigScenarios(run).lostWrite(),
+                                        run -> new ConfigScenarios(run).lostWriteInARace())
+                                .budget(9),
                         CATCHES_UP
                                 .holdsWhen(
                                         "a follower loses its connection",
