@@ -43,6 +43,7 @@ final class Service {
 
     Worker start(String name, String instance) throws Exception {
         Worker worker = group.member(name);
+        // A system property holds the request to stop. The first call that sees "soon" still returns true.
         Call isRunning = Call.of("String.valueOf", topic + name)
                 .as("(java.util.function.BooleanSupplier) () -> System.getProperties().replace({0}, \"soon\", \"stop\")"
                         + " || !\"stop\".equals(System.getProperty({0}))");

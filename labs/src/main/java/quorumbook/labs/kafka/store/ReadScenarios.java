@@ -35,7 +35,7 @@ final class ReadScenarios {
         store.expectLinearizable(store.copy(2));
     }
 
-    /** The only write is at offset 0, which a copy may take for applied before it has read anything. */
+    /** The only write is at offset 0. A wrong program assumes that it has already applied that offset when it starts. */
     static void getOnANewCopy(Case run) throws Exception {
         Store store = Store.of(run, 1);
         Worker late = store.newCopy();

@@ -49,7 +49,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
 
     // Used by one call at a time.
     private final Set<ByteBuffer> defined = new HashSet<>();
-    /** A random walk makes hundreds of calls, and hashing all class files for each would take most of their time. */
+    /** Avoids hashing all class files again for each call. A random walk makes hundreds of calls. */
     private final Set<byte[]> seenArrays = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Set<String> opened = new HashSet<>();
