@@ -66,16 +66,7 @@ public sealed interface Verdict {
     }
 
     private static Optional<Waited> timeout(Event event) {
-        if (event instanceof Event.Called call) {
-            return call.timeout();
-        }
-        if (event instanceof Event.Violated violation) {
-            return violation.timeout();
-        }
-        if (event instanceof Event.Awaited wait) {
-            return wait.timeout();
-        }
-        return event instanceof Event.Noted noted ? noted.inVain() : Optional.empty();
+        return event instanceof Event.Noted noted ? noted.inVain() : Waited.timeoutOf(event);
     }
 
     /** The same verdict; unknown if what was noted last under that name, on which it rests, is a silence that says nothing. */

@@ -21,6 +21,17 @@ public record Waited(long millis, long sparedMillis, long ownMillis, int process
     /** Whoever has as much of the machine as all others together has not been kept waiting by them. */
     private static final int OWN_PART = 2;
 
+    /** The wait of a call or an expectation that has timed out. It is empty for all other events. */
+    public static Optional<Waited> timeoutOf(Event event) {
+        if (event instanceof Event.Called call) {
+            return call.timeout();
+        }
+        if (event instanceof Event.Awaited wait) {
+            return wait.timeout();
+        }
+        return event instanceof Event.Violated violation ? violation.timeout() : Optional.empty();
+    }
+
     /** Why this silence says nothing, a clause; empty if it does. */
     public Optional<String> doubt() {
         return doubt(Duration.ofMillis(millis));

@@ -40,14 +40,7 @@ record CaseResult(
     }
 
     boolean timedOut() {
-        return lastEvent().flatMap(CaseResult::timeoutOf).isPresent();
-    }
-
-    private static Optional<Waited> timeoutOf(Event failure) {
-        if (failure instanceof Event.Called call) {
-            return call.timeout();
-        }
-        return failure instanceof Event.Violated violation ? violation.timeout() : ((Event.Awaited) failure).timeout();
+        return lastEvent().flatMap(Waited::timeoutOf).isPresent();
     }
 
     /** What failed, and after how many of the lab's actions. It has no paths or values, which differ between runs. */

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.Waited;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.OutputEntry;
@@ -97,18 +98,12 @@ record Episode(
                     .toList();
         }
         return history.all(Event.ThreadSeen.class).stream()
-                .filter(seen -> isTimeout(last) && new Counterexample(steps).mayBeStuck(seen.worker()))
+                .filter(seen ->
+                        Waited.timeoutOf(last).isPresent() && new Counterexample(steps).mayBeStuck(seen.worker()))
                 .filter(seen ->
                         !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
                 .flatMap(seen -> seen.thread().frames().stream().limit(1))
                 .toList();
-    }
-
-    private static boolean isTimeout(Event last) {
-        return (last instanceof Event.Called call && call.timeout().isPresent())
-                || (last instanceof Event.Awaited wait && wait.timeout().isPresent())
-                || (last instanceof Event.Violated violation
-                        && violation.timeout().isPresent());
     }
 
     /**

@@ -82,17 +82,9 @@ final class ClientDetails {
 
     /** How long the lab waited in vain, if it did. */
     Optional<Long> secondsWaited() {
-        return timeout().map(waited -> Math.round(waited.millis() / 1000.0)).filter(seconds -> seconds > 0);
-    }
-
-    private Optional<Waited> timeout() {
-        if (failure instanceof Event.Called call) {
-            return call.timeout();
-        }
-        if (failure instanceof Event.Awaited wait) {
-            return wait.timeout();
-        }
-        return failure instanceof Event.Violated violation ? violation.timeout() : Optional.empty();
+        return Waited.timeoutOf(failure)
+                .map(waited -> Math.round(waited.millis() / 1000.0))
+                .filter(seconds -> seconds > 0);
     }
 
     /** Workers that are at the same place share a text. */
