@@ -2,14 +2,30 @@ package quorumbook.repl.page;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /** Passes everything on to another screen, except while it is muted. Then it is unattended, so no tool waits for a Ctrl-C. */
 public final class MutedScreen implements Screen {
     private final Screen screen;
     private volatile boolean muted;
+    private volatile Optional<Listener> listener = Optional.empty();
+
+    /** Gets a copy of what is shown, on the thread that shows it. */
+    public interface Listener {
+        void shown(Page page);
+
+        void streamed(String text);
+
+        /** @param phase empty when the work is over */
+        void busy(String phase);
+    }
 
     public MutedScreen(Screen screen) {
         this.screen = screen;
+    }
+
+    public void setListener(Optional<Listener> listener) {
+        this.listener = listener;
     }
 
     /** Shows nothing but that phase until {@link #unmute}. */
@@ -22,25 +38,26 @@ public final class MutedScreen implements Screen {
         muted = false;
     }
 
-    private void unlessMuted(Runnable showing) {
+    private void unlessMuted(Runnable showing, Consumer<Listener> copy) {
         if (!muted) {
+            listener.ifPresent(copy);
             showing.run();
         }
     }
 
     @Override
     public void show(Page page) {
-        unlessMuted(() -> screen.show(page));
+        unlessMuted(() -> screen.show(page), copy -> copy.shown(page));
     }
 
     @Override
     public void stream(Stream stream, String text) {
-        unlessMuted(() -> screen.stream(stream, text));
+        unlessMuted(() -> screen.stream(stream, text), copy -> copy.streamed(text));
     }
 
     @Override
     public void happened(Page page) {
-        unlessMuted(() -> screen.happened(page));
+        unlessMuted(() -> screen.happened(page), copy -> copy.shown(page));
     }
 
     @Override
@@ -50,12 +67,12 @@ public final class MutedScreen implements Screen {
 
     @Override
     public void busy(String phase) {
-        unlessMuted(() -> screen.busy(phase));
+        unlessMuted(() -> screen.busy(phase), copy -> copy.busy(phase));
     }
 
     @Override
     public void idle() {
-        unlessMuted(screen::idle);
+        unlessMuted(screen::idle, copy -> copy.busy(""));
     }
 
     @Override

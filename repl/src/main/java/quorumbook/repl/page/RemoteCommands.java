@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Hands a command from another thread to an idle prompt. Nothing is queued: a command that waited for a check or a {@code /next}
@@ -13,18 +14,34 @@ public final class RemoteCommands {
     /** How often an idle prompt calls {@link #take}. */
     public static final Duration POLL = Duration.ofMillis(40);
 
+    /** The answer that stands for Ctrl-C. */
+    public static final String CANCEL = "\u0003";
+
     private Optional<Request> waiting = Optional.empty();
     private Optional<String> running = Optional.empty();
     /** A script's lines run inside the input that opened it. */
     private int depth;
 
+    private boolean isRemote;
+    private Optional<String> question = Optional.empty();
+    private BooleanSupplier ctrlC = () -> false;
+
     private record Request(String command, CompletableFuture<Boolean> taken) {}
 
     /** Returns whether the prompt took the command. If not, it will never run. */
     public boolean send(String command, Duration timeout) {
-        Request request = new Request(command, new CompletableFuture<>());
+        return handOver(command, timeout, () -> running.isEmpty());
+    }
+
+    /** Returns whether the running input took the line as the answer to its {@link #question}. */
+    public boolean answer(String line, Duration timeout) {
+        return handOver(line, timeout, () -> question.isPresent());
+    }
+
+    private boolean handOver(String line, Duration timeout, BooleanSupplier isExpected) {
+        Request request = new Request(line, new CompletableFuture<>());
         synchronized (this) {
-            if (running.isPresent()
+            if (!isExpected.getAsBoolean()
                     || (waiting.isPresent() && !waiting.get().taken().isDone())) {
                 return false;
             }
@@ -35,13 +52,51 @@ public final class RemoteCommands {
                 .join();
     }
 
-    /** The command that the prompt must run now, if one is waiting. */
+    /** Does what Ctrl-C does to the running input. Returns false if nothing runs, or if an editor has the keyboard. */
+    public boolean stop(Duration timeout) {
+        synchronized (this) {
+            if (question.isEmpty()) {
+                return running.isPresent() && ctrlC.getAsBoolean();
+            }
+        }
+        return answer(CANCEL, timeout);
+    }
+
+    /** @param ctrlC must not block */
+    public synchronized void onStop(BooleanSupplier ctrlC) {
+        this.ctrlC = ctrlC;
+    }
+
+    /** The line that the prompt must accept now, if one is waiting. */
     public synchronized Optional<String> take() {
-        return waiting.filter(request -> request.taken().complete(true)).map(Request::command);
+        Optional<String> line =
+                waiting.filter(request -> request.taken().complete(true)).map(Request::command);
+        isRemote |= line.isPresent() && running.isEmpty();
+        return line;
+    }
+
+    /** Whether the running input was sent and not typed, so that nobody may be looking at the terminal. */
+    public synchronized boolean isRemote() {
+        return isRemote;
+    }
+
+    /** The prompt of the line that the running input is waiting for. */
+    public synchronized Optional<String> question() {
+        return question;
+    }
+
+    public synchronized void setQuestion(Optional<String> prompt) {
+        // An answer that comes too late must not run as a command.
+        refuseWaiting();
+        question = prompt;
+    }
+
+    private void refuseWaiting() {
+        waiting.ifPresent(request -> request.taken().complete(false));
     }
 
     public synchronized void inputStarted(String input) {
-        waiting.ifPresent(request -> request.taken().complete(false));
+        refuseWaiting();
         if (depth++ == 0) {
             running = Optional.of(input);
         }
@@ -49,6 +104,7 @@ public final class RemoteCommands {
 
     public synchronized void inputEnded() {
         if (--depth == 0) {
+            isRemote = false;
             running = Optional.empty();
         }
     }

@@ -157,6 +157,15 @@ public final class Reading {
         return page(step == 0 ? "# " + lesson.title() + "\n\n" : "", blocksOfStep(lesson), 0);
     }
 
+    /** The blocks of the current step. */
+    public List<Block> blocks() {
+        return blocksOfStep(lesson());
+    }
+
+    public int stepCount() {
+        return steps.size();
+    }
+
     public Page pageWithoutTitle() {
         return page("", blocksOfStep(lesson()), 0);
     }

@@ -38,6 +38,20 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void anAnswerGoesOnlyToAQuestionAndStopCancelsIt() throws Exception {
+        assertThat(commands.answer("y", LONG)).isFalse();
+        commands.inputStarted("zk ls /");
+        commands.setQuestion(Optional.of("Continue? "));
+        assertThat(commands.send("/next", LONG)).isFalse();
+
+        CompletableFuture<Boolean> stopped = CompletableFuture.supplyAsync(() -> commands.stop(LONG));
+
+        assertThat(Eventually.look(LONG, commands::take, Optional::isPresent).value())
+                .contains(RemoteCommands.CANCEL);
+        assertThat(stopped.get()).isTrue();
+    }
+
+    @Test
     void aCommandThatWasNotTakenInTimeNeverRuns() {
         assertThat(commands.send("/kill zk1", Duration.ZERO)).isFalse();
         assertThat(commands.take()).isEmpty();

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 final class Attention {
     private final Keys keys;
     private volatile Runnable interrupt = () -> {};
+    private volatile boolean isElsewhere;
 
     Attention(Keys keys) {
         this.keys = keys;
@@ -27,13 +28,24 @@ final class Attention {
         new Thread(interrupt, "interrupt").start();
     }
 
+    /** Returns false while somebody else has the keyboard: an editor that is interrupted would lose its text. */
+    boolean interruptUnlessElsewhere() {
+        if (isElsewhere) {
+            return false;
+        }
+        interruptSoon();
+        return true;
+    }
+
     /** Leaves the keyboard to somebody else, and listens again if it was listened to. */
     <T> T elsewhere(Supplier<T> work) {
         boolean listening = keys.isListening();
         keys.rest();
+        isElsewhere = true;
         try {
             return work.get();
         } finally {
+            isElsewhere = false;
             if (listening) {
                 listen();
             }

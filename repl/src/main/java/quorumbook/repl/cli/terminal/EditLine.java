@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
-import org.jline.reader.Buffer;
 import org.jline.reader.Candidate;
 import org.jline.reader.Highlighter;
 import org.jline.reader.LineReader;
@@ -16,13 +15,11 @@ import org.jline.reader.Reference;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
-import org.jline.utils.NonBlockingReader;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Page;
-import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.page.look.Lexer;
@@ -36,7 +33,6 @@ import quorumbook.repl.page.look.Row;
 final class EditLine extends ScreenLine {
     private static final String EXPLAIN = "quorumbook-explain";
     private static final String COMPLETE = "quorumbook-complete";
-    private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
 
     /** What JLine paints without asking anybody, in weights instead of colours; there is no word for nothing. */
     private static final Map<String, String> WITHOUT_COLOURS = Map.of(
@@ -50,9 +46,6 @@ final class EditLine extends ScreenLine {
     private String offered = "";
     private String lastTab = "";
     private String lastExplained = "";
-    private String remoteCommand = "";
-    /** The half-typed line that a remote command has replaced; the next prompt begins with it. */
-    private Optional<Buffer> unfinished = Optional.empty();
 
     EditLine(
             Terminal terminal,
@@ -61,7 +54,7 @@ final class EditLine extends ScreenLine {
             Conversation conversation,
             Look look,
             Consumer<Page> above) {
-        super(terminal, bottom, onResize);
+        super(terminal, bottom, onResize, conversation::remoteCommands);
         this.conversation = conversation;
         this.look = look;
         this.above = above;
@@ -77,8 +70,6 @@ final class EditLine extends ScreenLine {
         }
         widgets.put(COMPLETE, this::completeOrExplain);
         widgets.put(EXPLAIN, this::explain);
-        widgets.put(ACCEPT_REMOTE, this::acceptRemote);
-        widgets.put(CALLBACK_INIT, this::restoreUnfinished);
         KeyMap<Binding> keys = Objects.requireNonNull(keyMaps.get(LineReader.MAIN));
         keys.bind(new Reference(COMPLETE), "\t");
         keys.bind(new Reference(EXPLAIN), "\u001b[Z", "\u001bOP", "\u001b[11~");
@@ -89,43 +80,6 @@ final class EditLine extends ScreenLine {
         offered = text;
         lastTab = "";
         lastExplained = "";
-    }
-
-    /** Waits for a key or a remote command. A completion menu or a history search holds the lock, and is not disturbed. */
-    @Override
-    public Binding readBinding(KeyMap<Binding> keys, KeyMap<Binding> local) {
-        Optional<RemoteCommands> remote = conversation.remoteCommands();
-        if (remote.isPresent() && !lock.isHeldByCurrentThread()) {
-            while (peekCharacter(RemoteCommands.POLL.toMillis()) == NonBlockingReader.READ_EXPIRED) {
-                Optional<String> command = remote.get().take();
-                if (command.isPresent()) {
-                    remoteCommand = command.get();
-                    return new Reference(ACCEPT_REMOTE);
-                }
-            }
-        }
-        return super.readBinding(keys, local);
-    }
-
-    /** JLine ends the input if the line is empty and the last key was Ctrl-D, and a remote command has no key. */
-    @Override
-    public String getLastBinding() {
-        return remoteCommand.isEmpty() ? super.getLastBinding() : remoteCommand;
-    }
-
-    private boolean acceptRemote() {
-        unfinished = Optional.of(buf.copy());
-        buf.clear();
-        buf.write(remoteCommand);
-        remoteCommand = "";
-        state = State.DONE;
-        return true;
-    }
-
-    private boolean restoreUnfinished() {
-        unfinished.ifPresent(buf::copyFrom);
-        unfinished = Optional.empty();
-        return true;
     }
 
     private boolean takeOffer() {

@@ -45,6 +45,7 @@ public final class InteractivePrompt {
 
     private void talk(String first) {
         screen.follow(conversation::status);
+        screen.acceptFrom(conversation::remoteCommands);
         Line line = screen.keyboard() == Keyboard.COOKED ? cooked() : edited();
         boolean offers = true;
         Turn turn = first.isEmpty() ? Turn.DONE : submit(first);

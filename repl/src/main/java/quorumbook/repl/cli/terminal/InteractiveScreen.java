@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Attributes;
@@ -18,6 +19,7 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Look;
@@ -37,6 +39,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final Attention attention;
     private final Pages pages;
     private final CompletableFuture<Boolean> firstInput = new CompletableFuture<>();
+    private volatile Supplier<Optional<RemoteCommands>> remote = Optional::empty;
     private boolean closed;
 
     private InteractiveScreen(Terminal terminal, Map<String, String> environment) {
@@ -97,7 +100,20 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             ticking.above(writer.text(page, columns()));
             return;
         }
-        pages.show(writer.rows(page, columns()));
+        if (remote.get().filter(RemoteCommands::isRemote).isPresent()) {
+            showWithoutPager(page);
+        } else {
+            pages.show(writer.rows(page, columns()));
+        }
+    }
+
+    /** For a learner who is in the browser, where the pager would keep the prompt busy unseen. */
+    public void showWithoutPager(Page page) {
+        outlet.print(writer.text(page, columns()).lines().toList());
+    }
+
+    void acceptFrom(Supplier<Optional<RemoteCommands>> commands) {
+        remote = commands;
     }
 
     @Override
@@ -168,16 +184,22 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             return Optional.empty();
         }
         return attention.elsewhere(() -> {
+            remote.get().ifPresent(commands -> commands.setQuestion(Optional.of(prompt)));
             try {
-                return Optional.of(
-                        keyboard == Keyboard.COOKED
-                                ? typed(new CookedLine(terminal), prompt)
-                                : typed(new ScreenLine(terminal, ticking.bottom(), ticking::soon), prompt));
+                String line = keyboard == Keyboard.COOKED
+                        ? typed(new CookedLine(terminal, remote.get()), prompt)
+                        : typed(new ScreenLine(terminal, ticking.bottom(), ticking::soon, remote), prompt);
+                if (line.equals(RemoteCommands.CANCEL)) {
+                    throw new UserInterruptException("");
+                }
+                return Optional.of(line);
             } catch (EndOfFileException e) {
                 return Optional.empty();
             } catch (UserInterruptException e) {
                 attention.interruptSoon();
                 return Optional.empty();
+            } finally {
+                remote.get().ifPresent(commands -> commands.setQuestion(Optional.empty()));
             }
         });
     }
@@ -209,6 +231,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             new Thread(onInterrupt, "interrupt").start();
         });
         attention.listen();
+        remote.get().ifPresent(commands -> commands.onStop(attention::interruptUnlessElsewhere));
         try {
             return work.get();
         } finally {

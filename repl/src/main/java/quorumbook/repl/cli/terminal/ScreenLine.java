@@ -1,25 +1,45 @@
 package quorumbook.repl.cli.terminal;
 
 import java.util.HashMap;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jline.keymap.KeyMap;
+import org.jline.reader.Binding;
+import org.jline.reader.Buffer;
+import org.jline.reader.Reference;
 import org.jline.reader.impl.LineReaderImpl;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.utils.Display;
+import org.jline.utils.NonBlockingReader;
+import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.look.Columns;
 
 /** JLine's editor for one line, sharing the window with a bottom line that ticks. */
 class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     static final String CONTINUED = "  ...> ";
+    private static final String ACCEPT_REMOTE = "quorumbook-accept-remote";
     private static final char END_OF_QUEUE = '\uFFFF';
 
     private final BottomLine bottom;
     private final Runnable onResize;
+    private final Supplier<Optional<RemoteCommands>> remoteCommands;
+    private String remoteCommand = "";
+    /** The half-typed line that a remote command has replaced; the next prompt begins with it. */
+    private Optional<Buffer> unfinished = Optional.empty();
 
-    ScreenLine(Terminal terminal, BottomLine bottom, Runnable onResize) {
+    ScreenLine(
+            Terminal terminal,
+            BottomLine bottom,
+            Runnable onResize,
+            Supplier<Optional<RemoteCommands>> remoteCommands) {
         super(terminal, "quorumbook", new HashMap<>());
         this.bottom = bottom;
         this.onResize = onResize;
+        this.remoteCommands = remoteCommands;
+        widgets.put(ACCEPT_REMOTE, this::acceptRemote);
+        widgets.put(CALLBACK_INIT, this::restoreUnfinished);
         variables.put(SECONDARY_PROMPT_PATTERN, "%P" + CONTINUED);
         variables.put(ERRORS, 0);
         // Znodes and Java strings have exclamation marks and backslashes of their own.
@@ -49,6 +69,43 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
     @Override
     public String read(String prompt) {
         return readLine(prompt);
+    }
+
+    /** Waits for a key or a remote command. A completion menu or a history search holds the lock, and is not disturbed. */
+    @Override
+    public Binding readBinding(KeyMap<Binding> keys, KeyMap<Binding> local) {
+        Optional<RemoteCommands> remote = remoteCommands.get();
+        if (remote.isPresent() && !lock.isHeldByCurrentThread()) {
+            while (peekCharacter(RemoteCommands.POLL.toMillis()) == NonBlockingReader.READ_EXPIRED) {
+                Optional<String> command = remote.get().take();
+                if (command.isPresent()) {
+                    remoteCommand = command.get();
+                    return new Reference(ACCEPT_REMOTE);
+                }
+            }
+        }
+        return super.readBinding(keys, local);
+    }
+
+    /** JLine ends the input if the line is empty and the last key was Ctrl-D, and a remote command has no key. */
+    @Override
+    public String getLastBinding() {
+        return remoteCommand.isEmpty() ? super.getLastBinding() : remoteCommand;
+    }
+
+    private boolean acceptRemote() {
+        unfinished = Optional.of(buf.copy());
+        buf.clear();
+        buf.write(remoteCommand);
+        remoteCommand = "";
+        state = State.DONE;
+        return true;
+    }
+
+    private boolean restoreUnfinished() {
+        unfinished.ifPresent(buf::copyFrom);
+        unfinished = Optional.empty();
+        return true;
     }
 
     @Override
