@@ -104,11 +104,6 @@ public final class BoundedScreen implements Screen {
         return Optional.empty();
     }
 
-    @Override
-    public Optional<String> edit(String name, String text) {
-        return Optional.empty();
-    }
-
     /** What is kept, with a line that says how much is not. */
     public synchronized String text() {
         int over = Math.max(0, tail.length() - kept);

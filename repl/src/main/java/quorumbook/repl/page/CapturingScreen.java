@@ -61,11 +61,6 @@ public final class CapturingScreen implements Screen {
         return attended;
     }
 
-    @Override
-    public Optional<String> edit(String name, String text) {
-        return Optional.empty();
-    }
-
     /** Everything that could have been read, pages and streams, in order. */
     public synchronized String text() {
         return text.toString();

@@ -1,5 +1,6 @@
 package quorumbook.repl.page;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -91,7 +92,7 @@ public final class MutedScreen implements Screen {
     }
 
     @Override
-    public Optional<String> edit(String name, String text) {
-        return screen.edit(name, text);
+    public EditResult edit(Path file, int line) {
+        return screen.edit(file, line);
     }
 }

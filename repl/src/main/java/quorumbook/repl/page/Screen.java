@@ -1,5 +1,6 @@
 package quorumbook.repl.page;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -42,12 +43,27 @@ public interface Screen {
     }
 
     /**
-     * Lets the person edit a text in a full-screen editor; empty if there is no such thing here, or it was left without
-     * saving.
+     * Opens the file in an editor, which saves to that very file.
      *
-     * @param name shown as the title
+     * @param file must exist
+     * @param line where the cursor starts; the first line is 1
+     * @throws java.io.UncheckedIOException if the built-in editor cannot read the file as text
      */
-    Optional<String> edit(String name, String text);
+    default EditResult edit(Path file, int line) {
+        return EditResult.NO_EDITOR;
+    }
+
+    /** What became of {@link #edit}. */
+    enum EditResult {
+        /** The editor has ended, and wrote the file. */
+        SAVED,
+        /** The editor has ended without writing the file. */
+        NOT_SAVED,
+        /** The command returned at once, as {@code code} does, and its window may save the file later. */
+        STILL_OPEN,
+        /** Nobody is at a terminal that can show an editor. */
+        NO_EDITOR
+    }
 
     /** Whose words are streamed. */
     enum Stream {

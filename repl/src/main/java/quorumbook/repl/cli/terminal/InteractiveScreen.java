@@ -2,6 +2,7 @@ package quorumbook.repl.cli.terminal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -241,11 +242,11 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     }
 
     @Override
-    public Optional<String> edit(String name, String text) {
+    public EditResult edit(Path file, int line) {
         if (look.motion() == Look.Motion.APPENDS || ticking.isTyping()) {
-            return Optional.empty();
+            return EditResult.NO_EDITOR;
         }
-        return attention.elsewhere(() -> ticking.suspended(() -> new FullScreenEditor(terminal).edit(name, text)));
+        return attention.elsewhere(() -> ticking.suspended(() -> new FullScreenEditor(terminal).edit(file)));
     }
 
     int columns() {

@@ -86,11 +86,6 @@ public final class PlainScreen implements Screen {
         return Optional.empty();
     }
 
-    @Override
-    public Optional<String> edit(String name, String text) {
-        return Optional.empty();
-    }
-
     private static boolean print(PrintStream stream, String text, boolean atLineStart) {
         stream.print(text);
         stream.flush();

@@ -117,9 +117,4 @@ public final class ProgressScreen implements Screen {
     public Optional<String> ask(String prompt) {
         return Optional.empty();
     }
-
-    @Override
-    public Optional<String> edit(String name, String text) {
-        return Optional.empty();
-    }
 }

@@ -49,11 +49,6 @@ final class OutputScreen implements Screen {
         return Optional.empty();
     }
 
-    @Override
-    public Optional<String> edit(String name, String text) {
-        return Optional.empty();
-    }
-
     /** Grows with each piece of output. */
     synchronized int size() {
         return pieces.size();

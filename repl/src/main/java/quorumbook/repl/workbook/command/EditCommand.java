@@ -1,7 +1,6 @@
 package quorumbook.repl.workbook.command;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.regex.Pattern;
+import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -21,6 +21,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.NormalizedText;
 import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.page.Screen.EditResult;
 import quorumbook.repl.workbook.Draft;
 import quorumbook.repl.workbook.LessonDefinitions;
 import quorumbook.repl.workbook.Playground;
@@ -111,18 +112,22 @@ final class EditCommand implements CommandHandler<Workbook> {
     public Reply run(Workbook workbook, Words words) throws Exception {
         // If this ends another attempt, the learner must be asked before writing anything.
         workbook.session().start();
-        String name = words.isEmpty() ? "quorumbook" : words.text();
-        Optional<String> text = workbook.screen().edit(name, before(workbook, words));
-        if (text.isEmpty()) {
+        String before = before(workbook, words);
+        Path file = words.isEmpty() ? Files.createTempFile("quorumbook", ".jsh") : words.path();
+        if (words.isEmpty() || !Files.exists(file)) {
+            AtomicFiles.write(file, before);
+        }
+        if (workbook.screen().edit(file, 1) != EditResult.SAVED) {
             return Reply.refused(
                     "Nothing was saved, so nothing was run. If no editor opened, write a file and run it with /open FILE.");
         }
+        String text = SavedText.read(file);
         if (!words.isEmpty()) {
-            workbook.session().interpreters().files().add(words.path(), text.get());
-            Files.writeString(words.path(), text.get(), StandardCharsets.UTF_8);
-            return Reply.run(SolutionFiles.submission(words.path(), text.get()));
+            workbook.session().interpreters().files().add(file, text);
+            return Reply.run(SolutionFiles.submission(file, text));
         }
-        return runAsDraft(workbook, text.get());
+        Files.delete(file);
+        return runAsDraft(workbook, text);
     }
 
     /** Runs the text, and shows it at the next edit. */

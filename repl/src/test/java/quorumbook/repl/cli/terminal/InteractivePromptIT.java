@@ -195,27 +195,6 @@ class InteractivePromptIT {
         }
     }
 
-    @Test
-    void aTextComesBackFromTheEditorAsItWasSaved() {
-        try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
-            tmux.seeRows("tree>");
-            tmux.enter("/edit").see("the text in the editor", screen -> screen.contains("int x = 1;"));
-            tmux.type("int y = 2; ").press("C-x").see("a question", has("Save modified buffer"));
-            tmux.type("y").see("another question", has("File Name to Write"));
-            tmux.press("Enter").seeRows("edited Optional[int y = 2; int x = 1;");
-        }
-    }
-
-    @Test
-    void whoLeavesTheEditorWithoutSavingHasWrittenNothing() {
-        try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
-            tmux.seeRows("tree>");
-            tmux.enter("/edit").see("the text in the editor", screen -> screen.contains("int x = 1;"));
-            tmux.type("int y = 2; ").press("C-x").see("a question", has("Save modified buffer"));
-            tmux.type("n").seeRows("edited Optional.empty");
-        }
-    }
-
     private static Predicate<List<String>> has(String words) {
         return screen -> screen.stream().anyMatch(row -> row.contains(words));
     }

@@ -1,5 +1,6 @@
 package quorumbook.repl.cli.terminal;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,9 @@ final class PretendDesk implements Conversation {
             case "/follow" -> follow();
             case "/flood" -> flood();
             case "/ask" -> screen.show(Page.of(Span.plain("got " + screen.ask("stdin> "))));
-            case "/edit" -> screen.show(Page.of(Span.plain("edited " + screen.edit("my.jsh", "int x = 1;\n"))));
+            case "/edit" ->
+                screen.show(
+                        Page.of(Span.plain("edited " + screen.edit(Path.of(words[1]), Integer.getInteger("line", 1)))));
             case "/happen" ->
                 new Thread(() -> {
                             pause(1500);

@@ -61,7 +61,7 @@ final class Tmux implements AutoCloseable {
     private static Tmux running(
             Path folder, Map<String, String> environment, List<String> jvmOptions, String... program) {
         Tmux tmux = new Tmux(folder.resolve("tmux-" + System.nanoTime()).toString());
-        List<String> command = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
+        List<String> command = new ArrayList<>(List.of("env", "-u", "VISUAL", "-u", "EDITOR", "LC_ALL=C.UTF-8"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

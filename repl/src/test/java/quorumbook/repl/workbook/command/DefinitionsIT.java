@@ -3,6 +3,9 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +33,10 @@ class DefinitionsIT extends AtThePrompt {
                     if (!method.getName().equals("edit")) {
                         return method.invoke(screen, arguments);
                     }
-                    offeredToEdit.add((String) arguments[1]);
-                    return Optional.of(arguments[1] + addedInEditor);
+                    Path file = (Path) arguments[0];
+                    offeredToEdit.add(Files.readString(file));
+                    Files.writeString(file, addedInEditor, StandardOpenOption.APPEND);
+                    return Screen.EditResult.SAVED;
                 });
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
         workbook = new Workbook(program, Book.in(HOME), editing, journal, () -> 1, program::clusters);

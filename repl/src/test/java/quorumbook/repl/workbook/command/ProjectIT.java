@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,11 +55,13 @@ class ProjectIT extends AtThePrompt {
     private void restart() {
         workbook.close();
         Screen editing = (Screen) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Screen.class},
-                (proxy, method, arguments) -> method.getName().equals("edit")
-                        ? Optional.of(arguments[1] + BROKEN)
-                        : method.invoke(screen, arguments));
+                getClass().getClassLoader(), new Class<?>[] {Screen.class}, (proxy, method, arguments) -> {
+                    if (!method.getName().equals("edit")) {
+                        return method.invoke(screen, arguments);
+                    }
+                    Files.writeString((Path) arguments[0], BROKEN, StandardOpenOption.APPEND);
+                    return Screen.EditResult.SAVED;
+                });
         Book book = Book.of(program.places(), Optional.of(folder.resolve("course")));
         Optional<Journal> journal = Optional.of(Journal.at(folder.resolve("data/journal")));
         workbook = new Workbook(program, book, editing, journal, () -> 1, program::clusters);
