@@ -21,7 +21,7 @@ final class ToolArguments implements AutoCloseable {
     private final List<Path> copies = new ArrayList<>();
 
     String[] withCopies(List<String> typed) throws IOException {
-        String[] arguments = typed.toArray(String[]::new);
+        String[] arguments = typed.stream().map(FileNames::expand).toArray(String[]::new);
         for (int at = 0; at < arguments.length; at++) {
             if (arguments[at].equals(STANDARD_INPUT)) {
                 // The real standard input of this JVM carries our protocol.

@@ -17,6 +17,7 @@ import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.course.CourseException;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.grading.store.StoreException;
 import quorumbook.repl.i18n.LanguageSetting;
@@ -134,7 +135,7 @@ public final class Quorumbook implements Callable<Integer> {
     }
 
     static CommandLine line(Prompt prompt) {
-        CommandLine line = new CommandLine(new Quorumbook(prompt));
+        CommandLine line = new CommandLine(new Quorumbook(prompt)).registerConverter(Path.class, SavedText::path);
         // Their --help offers --version as well.
         line.getSubcommands().values().forEach(each -> each.getCommandSpec().versionProvider(new Version()));
         return line;

@@ -2,6 +2,7 @@ package quorumbook.repl.file;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import quorumbook.agent.tools.FileNames;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
@@ -28,9 +29,8 @@ public final class SavedText {
         return of(LimitedInput.read(file, maxBytes));
     }
 
-    /** The file that a person means by that name: {@code ~} is their home folder. */
+    /** The file that a person means by that name, which may begin with {@code ~} or {@code file://}. */
     public static Path path(String name) {
-        boolean isAtHome = name.equals("~") || name.startsWith("~/");
-        return isAtHome ? Path.of(System.getProperty("user.home"), name.substring(1)) : Path.of(name);
+        return Path.of(FileNames.expand(name));
     }
 }

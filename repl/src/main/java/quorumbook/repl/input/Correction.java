@@ -10,7 +10,8 @@ public enum Correction {
     PROMPTS("pasted prompts", "they are ignored"),
     OUTPUT("lines that look like the output of a command", "they are not run"),
     COMMENTS("comments on command lines", "they are ignored"),
-    SEMICOLONS("commands that end in a semicolon", "the semicolon is ignored");
+    SEMICOLONS("commands that end in a semicolon", "the semicolon is ignored"),
+    WRAPPED("commands that continue on the next line without a backslash", "the lines are joined");
 
     private final String found;
     private final String consequence;

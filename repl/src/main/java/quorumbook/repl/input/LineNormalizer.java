@@ -41,6 +41,9 @@ final class LineNormalizer {
     /** The number of lines taken, which is also the number of the current line. */
     private int taken;
 
+    /** An empty line follows for each line that was joined to the current input, so that later lines keep their numbers. */
+    private int joinedLines;
+
     /** @param promptNames the names that are known to be prompts in this text */
     LineNormalizer(String text, Set<String> promptNames) {
         this.lines = text.lines().toList();
@@ -56,6 +59,10 @@ final class LineNormalizer {
         while (taken < lines.size()) {
             int end = endOfValidJava();
             result.append(end > taken ? take(end) : next()).append('\n');
+            if (taken < lines.size()) {
+                result.append("\n".repeat(joinedLines));
+            }
+            joinedLines = 0;
         }
         return new NormalizedText(result.toString(), firstLines);
     }
@@ -163,7 +170,7 @@ final class LineNormalizer {
         }
         java.endInput();
         if (language == Language.ZK || language == Language.COMMAND) {
-            return CommandNormalizer.normalize(line, language, this::note);
+            return withWrappedLines(line, language);
         }
         boolean isZkCli = language == Language.SHELL
                 && ShellLines.of(plain).equivalent().equals(Optional.of("zk " + plain.strip()));
@@ -172,17 +179,35 @@ final class LineNormalizer {
 
     /** Also takes the lines after a backslash, and the here-document. */
     private String shellCommand(String firstLine, Language language) {
-        String command = CommandNormalizer.normalize(firstLine, language, this::note);
+        String command = withWrappedLines(firstLine, language);
         int last = Math.min(lines.size(), taken + MOST_CONTINUED_LINES);
         while (taken < last && ShellCommand.goesOn(command, command.length())) {
             // As a whole, because a quotation may span lines.
-            command = CommandNormalizer.normalize(command + "\n" + continuation(), language, this::note);
+            command = withWrappedLines(command + "\n" + continuation(), language);
         }
         Optional<String> end = ShellCommand.end(command);
         if (end.isPresent()) {
             return command + hereDocument(end.get());
         }
         return output == Output.TOOL ? withTypedRecords(command) : command;
+    }
+
+    private String withWrappedLines(String typed, Language language) {
+        String command = CommandNormalizer.normalize(typed, language, this::note);
+        // In a transcript, an error message may follow a command that lacks a value.
+        while (taken < lines.size()
+                && !ShellCommand.goesOn(command, command.length())
+                && (output == Output.NONE || lines.get(taken).stripLeading().startsWith("-"))) {
+            Optional<String> joined = WrappedCommand.join(command, language, lines.get(taken));
+            if (joined.isEmpty()) {
+                break;
+            }
+            note(Correction.WRAPPED);
+            taken++;
+            joinedLines++;
+            command = CommandNormalizer.normalize(joined.get(), language, this::note);
+        }
+        return command;
     }
 
     private String hereDocument(String end) {

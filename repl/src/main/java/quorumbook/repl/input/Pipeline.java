@@ -28,7 +28,7 @@ public record Pipeline(
 
     private static final String STANDARD_INPUT = "/dev/stdin";
     private static final Pattern JSON_FILE =
-            Pattern.compile("(--[a-z-]+-json-file)(?:=|\\s+)(\"[^\"]+\"|'[^']+'|[^\\s\"'\\\\-][^\\s\"']*)");
+            Pattern.compile("(--[a-z-]+-json-file)(?:=|\\s+)(?!-)((?:\"[^\"]+\"|'[^']+'|\\\\.|[^\\s\"'\\\\])++)");
 
     public record OutputFile(String name, boolean append) {}
 

@@ -67,6 +67,12 @@ public final class ShellLines {
 
     private static final List<Rule> RULES = List.of(
             rule(
+                    "(?!.*[;),]$)" + WrappedCommand.OPTIONS,
+                    line -> explain("These options belong on the line above. Type the whole command on one line.")),
+            rule(
+                    "'?(?:file://)?/\\w+/.*\\.(?:jsh|java)'?",
+                    line -> explain(Message.of("To run this file, type /open {0}", line.group()))),
+            rule(
                     "(?:\\$|\\[zk(?:shell)?: [^]]*])\\s+(?!=)(.*)|>\\s+(" + Language.KAFKA_TOOL + ".*)",
                     ShellLines::withoutPrompt),
             rule(

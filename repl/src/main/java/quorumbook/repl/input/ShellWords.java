@@ -2,10 +2,14 @@ package quorumbook.repl.input;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reads one line as a shell does, character by character; without variables and wildcards. */
 public final class ShellWords {
     private static final char NONE = 0;
+
+    /** The backslashes of a Windows path separate its folders. */
+    private static final Pattern DRIVE = Pattern.compile("[A-Z]:(?:$|\\\\)");
 
     private final String line;
     private final List<String> words = new ArrayList<>();
@@ -42,6 +46,9 @@ public final class ShellWords {
 
     private boolean escapesNext() {
         if (quote == '\'' || at + 1 == line.length()) {
+            return false;
+        }
+        if (DRIVE.matcher(word).lookingAt() && Character.isLetterOrDigit(line.charAt(at + 1))) {
             return false;
         }
         return quote == NONE || "\"\\\n".indexOf(line.charAt(at + 1)) >= 0;

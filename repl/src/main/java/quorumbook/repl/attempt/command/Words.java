@@ -1,8 +1,11 @@
 package quorumbook.repl.attempt.command;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import quorumbook.repl.file.SavedText;
+import quorumbook.repl.input.ShellWords;
 
 /**
  * What stands behind a command's name.
@@ -10,6 +13,9 @@ import quorumbook.repl.file.SavedText;
  * @param text all of it, as typed, without blanks around it
  */
 public record Words(String text) {
+    /** An apostrophe inside a name, or a backslash before a letter, is part of the name. */
+    private static final Pattern SHELL_SYNTAX = Pattern.compile("(?:^|/)([\"']).+\\1|\\\\\\W");
+
     public Words {
         text = text.strip();
     }
@@ -22,10 +28,18 @@ public record Words(String text) {
         return text.isEmpty();
     }
 
-    /** All of it as the name of a file or folder; quotation marks around it and {@code ~} mean what they do in a shell. */
+    /** All of it as the name of a file or folder: plain, or quoted or escaped as a terminal writes a file that is dragged into it. */
     public Path path() {
-        boolean isQuoted = text.length() > 2 && text.startsWith("\"") && text.endsWith("\"");
-        return SavedText.path(isQuoted ? text.substring(1, text.length() - 1) : text);
+        return SavedText.path(new File(text).exists() ? text : unquoted(File.separatorChar));
+    }
+
+    String unquoted(char separator) {
+        if (separator == '\\') {
+            // For PowerShell, VS Code writes: & 'C:\week 1\crates.jsh'
+            return text.replaceFirst("^(?:& )?([\"'])(.+)\\1$", "$2");
+        }
+        List<String> words = ShellWords.of(text);
+        return words.size() == 1 && SHELL_SYNTAX.matcher(text).find() ? words.get(0) : text;
     }
 
     /** The first word, and everything behind it as typed. */
