@@ -246,6 +246,82 @@
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
             </dependency>
+            <!-- The editor of /web. Its own dependencies are listed too, because its POMs give ranges of versions. -->
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>autocomplete</artifactId>
+                <version>6.20.1</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>commands</artifactId>
+                <version>6.10.3</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>lang-java</artifactId>
+                <version>6.0.2</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>language</artifactId>
+                <version>6.12.3</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>lint</artifactId>
+                <version>6.9.5</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>state</artifactId>
+                <version>6.6.0</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.codemirror</groupId>
+                <artifactId>view</artifactId>
+                <version>6.41.0</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.lezer</groupId>
+                <artifactId>common</artifactId>
+                <version>1.5.1</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.lezer</groupId>
+                <artifactId>highlight</artifactId>
+                <version>1.2.3</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.lezer</groupId>
+                <artifactId>java</artifactId>
+                <version>1.1.3</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.lezer</groupId>
+                <artifactId>lr</artifactId>
+                <version>1.4.8</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm.at.marijn</groupId>
+                <artifactId>find-cluster-break</artifactId>
+                <version>1.0.2</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm</groupId>
+                <artifactId>crelt</artifactId>
+                <version>1.0.6</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm</groupId>
+                <artifactId>style-mod</artifactId>
+                <version>4.1.3</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mvnpm</groupId>
+                <artifactId>w3c-keyname</artifactId>
+                <version>2.2.8</version>
+            </dependency>
             <dependency>
                 <groupId>io.javalin</groupId>
                 <artifactId>javalin</artifactId>

@@ -114,6 +114,42 @@
             <groupId>gg.jte</groupId>
             <artifactId>jte-runtime</artifactId>
         </dependency>
+        <!-- ES modules, which /web serves from these jars. -->
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>autocomplete</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>commands</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>lang-java</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>language</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>lint</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>state</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mvnpm.at.codemirror</groupId>
+            <artifactId>view</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>

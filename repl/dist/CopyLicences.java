@@ -13,8 +13,11 @@ import java.util.stream.Stream;
  * {@code TARGET/JAR/}. A jar without a licence file gets the standard text in {@code TEXTS} that {@code TABLE} names.
  */
 record CopyLicences(Path table, Path texts) {
+    /** Where a jar has these files. The jar of an npm package has them in that package's folder. */
+    private static final String FOLDER = "^/(META-INF/(resources/_static/.*/)?)?";
+
     private static final Pattern LICENCE_OR_NOTICE =
-            Pattern.compile("(?i)(?!.*\\.class$)/(META-INF/)?([^/]*(licen[cs]e|notice|copying)[^/]*)(/.*)?");
+            Pattern.compile("(?i)(?!.*\\.class$)" + FOLDER + "([^/]*(licen[cs]e|notice|copying)[^/]*)(/.*)?");
     private static final Pattern LICENCE = Pattern.compile("(?i)licen[cs]e|copying");
 
     public static void main(String[] arguments) throws IOException {
@@ -38,7 +41,7 @@ record CopyLicences(Path table, Path texts) {
                 Stream<Path> files = Files.walk(zip.getPath("/"))) {
             List<Path> found = files.filter(CopyLicences::isLicenceOrNotice).toList();
             for (Path file : found) {
-                Path copy = target.resolve(file.toString().replaceFirst("^/(META-INF/)?", ""));
+                Path copy = target.resolve(file.toString().replaceFirst(FOLDER, ""));
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
             }
