@@ -103,7 +103,9 @@ public record Counterexample(List<Step> steps) {
     public static Optional<Counterexample> at(History history, List<Integer> failure) {
         List<Event> events = history.events();
         int last = failure.stream().filter(index -> index < events.size()).reduce(-1, Math::max);
-        for (int index = last - 1; index >= 0 && !(events.get(index) instanceof Event.Phase); index--) {
+        // A trial whose program does not compile ends before its first phase, and earlier trials ran other code.
+        int trial = history.part(0, last + 1).lastNoted(History.TRIAL).orElse(0);
+        for (int index = last - 1; index >= trial && !(events.get(index) instanceof Event.Phase); index--) {
             if (events.get(index) instanceof Event.Searched search && search.endedEarly()) {
                 Event end = events.get(last);
                 ClientCalls calls = new ClientCalls(history, search.at(), end.at());

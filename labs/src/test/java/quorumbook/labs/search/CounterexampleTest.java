@@ -71,6 +71,16 @@ class CounterexampleTest {
                 .orElseThrow();
     }
 
+    @Test
+    void aTrialThatCouldNotCallTheProgramShowsNoStepsOfTheTrialBefore() {
+        request("a", "getData", "/price", "", "ok");
+        events.add(new Event.Noted(next(), History.TRIAL, "2"));
+        events.add(new Event.Noted(next(), "not-runnable", "follow does not compile"));
+
+        assertThat(Counterexample.at(new History(Given.from(1).done(), events), List.of(events.size() - 1)))
+                .isEmpty();
+    }
+
     private void otherReads() {
         for (int each = 0; each < 30; each++) {
             request("a", "exists", "/other" + each, "", "NoNode");
