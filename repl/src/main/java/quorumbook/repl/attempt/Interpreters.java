@@ -13,6 +13,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.fault.Demands;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
@@ -21,6 +22,7 @@ import quorumbook.repl.engine.launch.ProcessLauncher;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Completeness;
+import quorumbook.repl.engine.shell.ProgramCompiler;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.snippet.OpenedFiles;
@@ -54,6 +56,8 @@ public final class Interpreters implements AutoCloseable {
     private final Supplier<Optional<String>> unstarted;
     private final Optional<Sandbox> sandbox;
     private final List<ProcessLauncher> outsideSandbox;
+    private final ProgramCompiler.Factory compilers =
+            new ProgramCompiler.Factory(() -> LearnerArchive.settings().spec().joinedClassPath());
     private Optional<LearnerJava> java = Optional.empty();
     private Optional<Attempt> connected = Optional.empty();
     private volatile boolean javaIsRunning;
@@ -168,6 +172,11 @@ public final class Interpreters implements AutoCloseable {
         return programs.files();
     }
 
+    /** Finds the errors in a program for that lab. It compiles in this JVM, so it is not for a stranger's submission. */
+    public ProgramCompiler compiler(Lab lab) {
+        return compilers.of(Connections.ofShape(lab.cluster()), RequiredMethods.of(lab));
+    }
+
     /** Whether the Java interpreter has been opened. */
     public boolean haveJava() {
         return java.isPresent();
@@ -267,8 +276,10 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** As jshell shows it; a sentence of ours is wrapped, a program's lines are not. */
-    private static void show(Page.Writing page, Result result) {
-        if (result instanceof Result.Ended) {
+    private void show(Page.Writing page, Result result) {
+        if (result instanceof Result.Rejected rejected) {
+            page.page(CompileErrors.ofSnippet(rejected, files()));
+        } else if (result instanceof Result.Ended) {
             result.shown().forEach(sentence -> page.indented(3, Span.bad(sentence)));
         } else if (result instanceof Result.Note) {
             result.shown().forEach(sentence -> page.indented(3, Span.warning(sentence)));
@@ -341,6 +352,7 @@ public final class Interpreters implements AutoCloseable {
 
     @Override
     public void close() {
+        compilers.close();
         programs.close();
         tools.close();
         java.ifPresent(LearnerJava::close);

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.agent.protocol.Environment;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.NodeId;
 
 /**
  * What the learner's Java is connected to.
@@ -42,6 +44,15 @@ public record Connections(
 
     public static Connections none() {
         return new Connections("", "", Map.of());
+    }
+
+    /** Decides which imports and predefined names such a cluster has. Nothing can connect to it. */
+    public static Connections ofShape(ClusterSpec cluster) {
+        return new Connections(placeholder(cluster, NodeId.Kind.ZK), placeholder(cluster, NodeId.Kind.KAFKA), Map.of());
+    }
+
+    private static String placeholder(ClusterSpec cluster, NodeId.Kind kind) {
+        return cluster.nodes().stream().anyMatch(node -> node.id().kind() == kind) ? kind.name() : "";
     }
 
     public boolean hasZooKeeper() {

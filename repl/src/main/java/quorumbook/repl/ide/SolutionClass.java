@@ -18,11 +18,11 @@ import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Project;
 import quorumbook.lessons.Lesson;
+import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.SolutionFiles;
-import quorumbook.repl.workbook.GraderLevel;
 
 /**
  * An exercise's starter as a class. Its methods and variables become instance members. The stages of a project share one
@@ -120,7 +120,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
     }
 
     private String imports() {
-        Set<String> imports = new TreeSet<>(Predefined.importsFor(GraderLevel.connectionsOf(lab)));
+        Set<String> imports = new TreeSet<>(Predefined.importsFor(Connections.ofShape(lab.cluster())));
         if (imports.contains("import org.apache.kafka.clients.consumer.*;")) {
             imports.add("import org.apache.kafka.clients.consumer.Consumer;");
         }

@@ -12,6 +12,23 @@ import java.util.function.Predicate;
  * @param needsMoreJava whether javac's parser, as JShell uses it, expects more after a piece of Java
  */
 public record InputReader(Predicate<String> needsMoreJava) {
+    /** @param line the index of its first line in the text */
+    public record Input(String text, int line) {}
+
+    /** The inputs in the order in which they run, without a call of {@code main}. */
+    public List<Input> numbered(String text) {
+        List<Input> rest = new ArrayList<>(splitNormalized(normalized(text)));
+        List<Input> ordered = new ArrayList<>();
+        for (String input : SealedOrder.parentsFirst(texts(rest))) {
+            ordered.add(rest.remove(texts(rest).indexOf(input)));
+        }
+        return ordered;
+    }
+
+    private static List<String> texts(List<Input> inputs) {
+        return inputs.stream().map(Input::text).toList();
+    }
+
     /**
      * The inputs, without the blank lines and comments between them. If the text only declares types and one has a
      * {@code main} method, a call of it is added. See also {@link SealedOrder}.
@@ -32,7 +49,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
     /** Whether Enter should start another line, because the last input of the text is not complete. */
     public boolean isUnfinished(String text) {
         String normalized = normalized(text);
-        List<String> inputs = splitNormalized(normalized);
+        List<String> inputs = texts(splitNormalized(normalized));
         if (inputs.isEmpty()) {
             return false;
         }
@@ -80,16 +97,16 @@ public record InputReader(Predicate<String> needsMoreJava) {
 
     /** As {@link #inputs}, but nothing is added or moved. */
     public List<String> split(String text) {
-        return splitNormalized(normalized(text));
+        return texts(splitNormalized(normalized(text)));
     }
 
     private static String normalized(String text) {
         return NormalizedText.of(withoutMark(text)).text();
     }
 
-    private List<String> splitNormalized(String text) {
+    private List<Input> splitNormalized(String text) {
         List<String> lines = new ArrayList<>(text.lines().toList());
-        List<String> inputs = new ArrayList<>();
+        List<Input> inputs = new ArrayList<>();
         boolean isSourceFile = new JavaFile("", text).isValid();
         int start = 0;
         while (start < lines.size()) {
@@ -99,7 +116,8 @@ public record InputReader(Predicate<String> needsMoreJava) {
                     isMarked ? JavaSources.end(lines, start) : header.isPresent() ? endOfTypes(lines, start) : start;
             if (sourcesEnd > start) {
                 // With the comments at the top, line numbers are those of the file.
-                inputs.add(join(lines, inputs.isEmpty() && !isMarked ? 0 : start, sourcesEnd));
+                int first = inputs.isEmpty() && !isMarked ? 0 : start;
+                inputs.add(new Input(join(lines, first, sourcesEnd), first));
                 start = sourcesEnd;
                 continue;
             }
@@ -114,10 +132,10 @@ public record InputReader(Predicate<String> needsMoreJava) {
             }
             String input = join(lines, start, end);
             if (!isJava) {
-                inputs.add(input);
+                inputs.add(new Input(input, start));
             } else if (!isOnlyComments(input)) {
                 // JShell looks for comments and literals without reading Unicode escapes.
-                inputs.add(JavaOutline.unescaped(input));
+                inputs.add(new Input(JavaOutline.unescaped(input), start));
             }
             start = end;
         }
@@ -223,10 +241,20 @@ public record InputReader(Predicate<String> needsMoreJava) {
             } else if (next < lines.size() && Continuation.continues(java, lines.get(next))) {
                 end = next + 1;
             } else {
-                return end;
+                return JavaOutline.of(java).hasUnclosedBrace() ? endOfIndented(lines, start, end) : end;
             }
         }
         return end;
+    }
+
+    /** Where a syntax error has cut a body short, its indentation tells where it ends. The rest must not run as statements. */
+    private static int endOfIndented(List<String> lines, int start, int least) {
+        String margin = lines.get(start).replaceFirst("\\S.*", "");
+        int end = least;
+        while (end < lines.size() && (lines.get(end).isBlank() || lines.get(end).matches(margin + "\\s.*"))) {
+            end++;
+        }
+        return end < lines.size() && lines.get(end).startsWith(margin + "}") ? end + 1 : least;
     }
 
     /** The first end from {@code least} on at which nothing is open; -1 if there is none. */

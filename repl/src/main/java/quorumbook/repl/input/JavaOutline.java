@@ -121,6 +121,14 @@ final class JavaOutline {
         return closer.isEmpty() && braces <= 0 && parentheses <= 0 && (last == ';' || last == '}');
     }
 
+    boolean hasUnclosedBrace() {
+        return braces > 0;
+    }
+
+    boolean hasUnclosedLiteralOrComment() {
+        return hasUnclosedLiteral || !closer.isEmpty();
+    }
+
     boolean hasStrayBrace() {
         return braces < 0;
     }

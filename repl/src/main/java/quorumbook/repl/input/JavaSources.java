@@ -70,6 +70,14 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
                 + 1;
     }
 
+    /** The text of the file of that name. */
+    public Optional<String> textOf(String name) {
+        return files.stream()
+                .filter(file -> file.name().equals(name))
+                .map(JavaFile::text)
+                .findFirst();
+    }
+
     public List<String> typeNames() {
         return files.stream().flatMap(file -> file.typeNames().stream()).toList();
     }

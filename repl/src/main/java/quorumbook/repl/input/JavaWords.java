@@ -17,6 +17,11 @@ public record JavaWords(String source) {
         return NAME.matcher(code()).results().map(MatchResult::group);
     }
 
+    /** If so, {@link #code} lacks some of what was meant as code. */
+    public boolean hasUnclosedLiteralOrComment() {
+        return JavaOutline.of(source).hasUnclosedLiteralOrComment();
+    }
+
     /** The source without comments, and without the contents of literals. */
     public String code() {
         return JavaOutline.of(source).code();

@@ -34,6 +34,23 @@ public sealed interface Part {
     record Verbatim(Tone tone, String text) implements Part {}
 
     /**
+     * A line of code with marks below a part of it. A line that is wider than the window is cut around that part.
+     *
+     * @param margin begins both rows
+     */
+    record Excerpt(String margin, String line, int from, int to) implements Part {
+        /** As {@code jshell} draws them: {@code ^} for one column, else {@code ^--^}. */
+        public static String marks(int columns) {
+            return columns <= 1 ? "^" : "^" + "-".repeat(columns - 2) + "^";
+        }
+
+        /** Both rows, uncut. */
+        public String text() {
+            return margin + line + "\n" + margin + line.substring(0, from).replaceAll("[^\t]", " ") + marks(to - from);
+        }
+    }
+
+    /**
      * Rows of cells in columns, the widest column wrapped if need be; an empty header shows none. A row of one cell among
      * longer rows is a heading, and spans all columns.
      */

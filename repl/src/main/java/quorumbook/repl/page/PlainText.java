@@ -29,6 +29,9 @@ record PlainText(Translator translator) {
         if (part instanceof Part.Verbatim verbatim) {
             return translator.value(verbatim.text()).stripTrailing();
         }
+        if (part instanceof Part.Excerpt excerpt) {
+            return excerpt.text();
+        }
         if (part instanceof Part.Table table) {
             String rows = table.rows().stream()
                     .map(row -> row.stream().map(this::text).collect(Collectors.joining("  ")))

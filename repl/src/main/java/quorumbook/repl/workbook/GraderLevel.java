@@ -1,9 +1,7 @@
 package quorumbook.repl.workbook;
 
 import java.util.List;
-import java.util.Map;
 import quorumbook.labs.Lab;
-import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
@@ -33,16 +31,12 @@ public final class GraderLevel {
                 .done();
     }
 
-    /** Decides which imports and predefined names the lab has. */
-    public static Connections connectionsOf(Lab lab) {
-        return new Connections(address(lab, NodeId.Kind.ZK), address(lab, NodeId.Kind.KAFKA), Map.of());
-    }
-
     private static Page newerJava(Book book, LessonId exercise, String submission) {
         Lab lab = book.lab(exercise).orElseThrow();
         int level = book.syllabus().javaLevel();
 
-        List<CompileProblem> refused = JavaLevel.refusals(submission, level, ClassPaths.learner(), connectionsOf(lab));
+        List<CompileProblem> refused =
+                JavaLevel.refusals(submission, level, ClassPaths.learner(), Connections.ofShape(lab.cluster()));
         if (refused.isEmpty()) {
             return Page.empty();
         }
@@ -55,10 +49,5 @@ public final class GraderLevel {
                     .indented(4, Span.plain(Message.of("    {0}", CompileProblem.inAClause(List.of(problem)))));
         }
         return page.done();
-    }
-
-    /** Nothing connects; it only matters whether the lab has such servers. */
-    private static String address(Lab lab, NodeId.Kind kind) {
-        return lab.cluster().nodes().stream().anyMatch(node -> node.id().kind() == kind) ? kind.name() : "";
     }
 }

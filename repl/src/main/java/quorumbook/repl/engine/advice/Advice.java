@@ -7,6 +7,7 @@ import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.text.Texts;
@@ -14,10 +15,15 @@ import quorumbook.repl.engine.declaration.Declaration;
 import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.MainMethod;
 
 /** Adds advice to the results of one shell. */
 public final class Advice {
+    /** A name that javac cannot find also hides the exceptions that it throws, and the methods that it declares. */
+    public static final Set<String> AFTER_UNRESOLVED =
+            Set.of("except.never.thrown.in.try", "method.does.not.override.superclass");
+
     private final Supplier<List<String>> inputs;
     private final MissingLibraries missingLibraries = new MissingLibraries();
 
@@ -28,12 +34,73 @@ public final class Advice {
 
     /** Improves the compiler's messages about a snippet. Call it for every snippet, in order. */
     public Result explain(Result result) {
-        return RemovedApis.explain(missingLibraries.explain(result));
+        return missingLibraries.explain(result);
+    }
+
+    /**
+     * Adds the explanation and the repair to a message of javac's, if there are any.
+     *
+     * @param source what the problem's offsets refer to
+     */
+    public static CompileProblem explain(CompileProblem problem, String diagnosticCode, String source) {
+        CompileProblem coded = problem.withCode(diagnosticCode.replace("compiler.err.", ""));
+        // The location is mostly JShell's wrapper class, which means nothing to the learner.
+        return coded.withMessage(problem.message().replaceAll("\\R\\s*location:.*", ""))
+                .withAdvice(RemovedApis.advice(coded)
+                        .or(() -> new CommonMistakes(coded, source).advice())
+                        .orElse(""));
+    }
+
+    /** If the source has a syntax error, only the first, or the brace that caused it. */
+    public static List<CompileProblem> withoutFollowUps(List<CompileProblem> problems, String source) {
+        return problems.stream()
+                .filter(CompileProblem::isError)
+                .findFirst()
+                .filter(CompileProblem::isSyntaxError)
+                .map(first -> List.of(unbalancedBrace(source).orElse(first).in(first.file())))
+                .orElse(problems);
+    }
+
+    /** Where a brace is probably missing or extra, if their numbers differ. */
+    public static Optional<CompileProblem> unbalancedBrace(String source) {
+        return Braces.problem(source);
+    }
+
+    /**
+     * The errors of a program, without those that only say that another of its declarations has failed or comes later.
+     *
+     * @param declared the names that it declares outside of classes
+     */
+    public static List<CompileProblem> causes(List<CompileProblem> errors, List<String> declared) {
+        boolean hasUnresolved =
+                errors.stream().anyMatch(each -> each.unresolvedName().isPresent());
+        List<CompileProblem> direct = errors.stream()
+                .filter(each -> !hasUnresolved || !AFTER_UNRESOLVED.contains(each.code()))
+                .toList();
+        List<CompileProblem> causes = direct.stream()
+                .filter(each -> each.unresolvedName().filter(declared::contains).isEmpty())
+                .toList();
+        return causes.isEmpty() ? direct : causes;
+    }
+
+    /** @param missing what a declaration waits for, in JShell's words: {@code class NoNodeException} */
+    public static Optional<String> aboutMissing(List<String> missing) {
+        return missing.stream()
+                .flatMap(each -> LibraryNames.advice(each.substring(each.indexOf(' ') + 1)).stream())
+                .findFirst();
+    }
+
+    /** A clause about an error, followed by the advice if there is any. */
+    public static String appended(String clause, String advice) {
+        return advice.isEmpty() ? clause : Texts.of("{0}. {1}", clause, advice);
     }
 
     /** The rejection of source files, with improved messages. */
     public static Result rejection(String input, List<CompileProblem> errors) {
-        return RemovedApis.explain(new Result.Rejected(input, MissingLibraries.explain(errors), Optional.empty()));
+        String source = JavaSources.of(input)
+                .flatMap(sources -> sources.textOf(errors.get(0).file()))
+                .orElse("");
+        return new Result.Rejected(input, MissingLibraries.explain(withoutFollowUps(errors, source)), Optional.empty());
     }
 
     /** The import that resolves a name which is ambiguous only because of the predefined imports. */
@@ -46,6 +113,9 @@ public final class Advice {
         return missingArguments(result)
                 .or(() -> wrongMain(result))
                 .or(() -> hiddenOverload(result))
+                .or(() -> result instanceof Result.Declared declared
+                        ? aboutMissing(declared.missing())
+                        : Optional.empty())
                 .map(Result.Note::new);
     }
 

@@ -28,7 +28,7 @@ final class MissingLibraries {
             return result;
         }
         previous = missing.group(1);
-        CompileProblem explained = problem.withMessage(withAdvice(problem.message()));
+        CompileProblem explained = problem.withAdvice(advice(problem.message()));
         return new Result.Rejected(
                 rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
     }
@@ -37,24 +37,20 @@ final class MissingLibraries {
     static List<CompileProblem> explain(List<CompileProblem> errors) {
         CompileProblem first = errors.get(0);
         return first.isInAnImport() && NO_PACKAGE.matcher(first.message()).matches()
-                ? List.of(first.withMessage(withAdvice(first.message())))
+                ? List.of(first.withAdvice(advice(first.message())))
                 : errors;
     }
 
-    private static String withAdvice(String error) {
+    private static String advice(String error) {
         String libraries = Message.of(
-                "{0}\n{1}",
-                error,
                 "The libraries here are the JDK, ZooKeeper, Curator (framework and recipes), kafka-clients, H2 and slf4j.");
         if (error.matches("package (?:org\\.apache\\.curator\\.test|org\\.testcontainers|\\S*kafka\\S*\\.test)\\b.*")) {
             return Message.of(
-                    "{0}\n{1}",
-                    libraries, "You need no test server: connect to connectString() or bootstrapServers().");
+                    "{0} {1}", libraries, "You need no test server: connect to connectString() or bootstrapServers().");
         }
         return error.matches("package kafka\\.(?:javaapi|producer|consumer|admin)\\b.*")
                 ? Message.of(
-                        "{0}\n{1}",
-                        libraries, "KafkaProducer, KafkaConsumer and Admin have replaced the Scala clients.")
+                        "{0} {1}", libraries, "KafkaProducer, KafkaConsumer and Admin have replaced the Scala clients.")
                 : libraries;
     }
 }

@@ -1,11 +1,11 @@
 package quorumbook.repl.engine.advice;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.result.CompileProblem;
-import quorumbook.repl.engine.result.Result;
 
 /** Adds the successor to javac's error about a client API that older tutorials use. */
 final class RemovedApis {
@@ -39,16 +39,7 @@ final class RemovedApis {
 
     private RemovedApis() {}
 
-    static Result explain(Result result) {
-        return result instanceof Result.Rejected rejected
-                ? new Result.Rejected(
-                        rejected.source(),
-                        rejected.problems().stream().map(RemovedApis::explain).toList(),
-                        rejected.lostVariable())
-                : result;
-    }
-
-    static CompileProblem explain(CompileProblem problem) {
+    static Optional<String> advice(CompileProblem problem) {
         Matcher poll = POLL_ARGUMENT.matcher(problem.lineText());
         String millis = poll.find() ? poll.group(1) : "100";
         return ALL.stream()
@@ -56,8 +47,6 @@ final class RemovedApis {
                 .findFirst()
                 .map(each -> Message.of(
                         "Kafka 4 no longer has this form. Use {0}.",
-                        each.successor().replace("{0}", millis)))
-                .map(advice -> problem.withMessage(Message.of("{0}\n{1}", problem.message(), advice)))
-                .orElse(problem);
+                        each.successor().replace("{0}", millis)));
     }
 }

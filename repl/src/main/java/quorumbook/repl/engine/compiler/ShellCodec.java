@@ -132,6 +132,8 @@ final class ShellCodec {
         out.writeInt(problem.column());
         Wire.writeText(out, problem.lineText());
         Wire.writeText(out, problem.file());
+        Wire.writeText(out, problem.code());
+        Wire.writeText(out, problem.advice());
     }
 
     private static CompileProblem problem(DataInput in) throws IOException {
@@ -142,6 +144,8 @@ final class ShellCodec {
                 in.readInt(),
                 in.readInt(),
                 in.readInt(),
+                Wire.readText(in),
+                Wire.readText(in),
                 Wire.readText(in),
                 Wire.readText(in));
     }

@@ -41,6 +41,12 @@ public final class DeclarationLog {
                         .toList());
     }
 
+    /** Forgets every other input. */
+    public void retain(List<String> inputs) {
+        errors.keySet().retainAll(inputs);
+        parsed.keySet().retainAll(inputs);
+    }
+
     public void moveToEnd(String input) {
         Optional.ofNullable(errors.remove(input)).ifPresent(problems -> errors.put(input, problems));
     }

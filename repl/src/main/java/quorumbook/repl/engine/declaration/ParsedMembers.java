@@ -5,18 +5,23 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
+import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
+import org.jspecify.annotations.Nullable;
 import quorumbook.repl.input.JavaParsing;
 
 /** Snippets parsed as the members of a class. With a syntax error, it has what javac's parser could recover. */
 public record ParsedMembers(CompilationUnitTree unit, SourcePositions positions, boolean hasErrors) {
     private static final String WRAPPER = "class W {";
+    private static final Pattern HEADER = Pattern.compile("\\b(?:package|import)\\s[\\w\\s.*$]+;");
 
     public static ParsedMembers of(String source) {
         DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
@@ -26,6 +31,32 @@ public record ParsedMembers(CompilationUnitTree unit, SourcePositions positions,
                 unit,
                 Trees.instance(task).getSourcePositions(),
                 !errors.getDiagnostics().isEmpty());
+    }
+
+    /** For a source that may be a whole file. Offsets stay. */
+    public static ParsedMembers withoutHeader(String source) {
+        return of(blankHeader(source));
+    }
+
+    /** The source with spaces in place of its package declaration and imports. */
+    public static String blankHeader(String source) {
+        return HEADER.matcher(source).replaceAll(found -> found.group().replaceAll(".", " "));
+    }
+
+    /** The trees around that offset, the innermost first. */
+    public List<Tree> around(int offset) {
+        List<Tree> found = new ArrayList<>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+                if (tree != null && start(tree) <= offset && offset < end(tree)) {
+                    super.scan(tree, null);
+                    found.add(tree);
+                }
+                return null;
+            }
+        }.scan(members(), null);
+        return found;
     }
 
     /** The text of each type among these members, with the comments before it, by its name. */

@@ -1,7 +1,11 @@
 package quorumbook.repl.engine.result;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.Part;
 
 /**
  * A compiler's error or warning, with its position in the input.
@@ -14,9 +18,26 @@ import java.util.stream.Collectors;
  * @param column of {@code from} in that line, from 1
  * @param lineText that line
  * @param file the name of the source file; empty for a snippet
+ * @param code javac's key of the message without its prefix, such as {@code cant.resolve}; empty for a message of ours
+ * @param advice the explanation and the repair, translatable; empty if there is none
  */
 public record CompileProblem(
-        String message, boolean isError, int from, int to, int line, int column, String lineText, String file) {
+        String message,
+        boolean isError,
+        int from,
+        int to,
+        int line,
+        int column,
+        String lineText,
+        String file,
+        String code,
+        String advice) {
+    private static final Pattern SYNTAX_CODE = Pattern.compile(
+            "expected.*|.*\\.expected|illegal\\.(?:start.*|char)|premature\\.eof|unclosed.*|not\\.stmt|orphaned"
+                    + "|\\w+\\.without\\.(?:if|try|catch).*|invalid\\.meth\\.decl.*|statement\\.not\\.expected");
+    private static final Pattern PACKAGE = Pattern.compile("\\b(?:java|org\\.apache)(?:\\.[a-z]\\w*)+\\.(?=[A-Z])");
+    private static final Pattern UNRESOLVED = Pattern.compile("(?:symbol:\\s+\\w+|^package)\\s([\\p{L}\\p{N}_$]+)");
+
     public static CompileProblem at(String source, int from, int to, String message, boolean isError) {
         int start = Math.max(0, Math.min(from, source.length()));
         int end = Math.max(start, Math.min(to, source.length()));
@@ -28,11 +49,63 @@ public record CompileProblem(
                         .filter(c -> c == '\n')
                         .count();
         String text = source.substring(lineStart, lineEnd < 0 ? source.length() : lineEnd);
-        return new CompileProblem(message, isError, start, end, line, start - lineStart + 1, text, "");
+        return new CompileProblem(
+                message, isError, start, end, line, start - lineStart + 1, text.replace('\r', ' '), "", "", "");
     }
 
     public CompileProblem withMessage(String other) {
-        return new CompileProblem(other, isError, from, to, line, column, lineText, file);
+        return new CompileProblem(other, isError, from, to, line, column, lineText, file, code, advice);
+    }
+
+    public CompileProblem withCode(String other) {
+        return new CompileProblem(message, isError, from, to, line, column, lineText, file, other, advice);
+    }
+
+    public CompileProblem withAdvice(String other) {
+        return new CompileProblem(message, isError, from, to, line, column, lineText, file, code, other);
+    }
+
+    /** The same problem at that offset of another text, without a file. */
+    public CompileProblem movedTo(String source, int offset) {
+        return at(source, offset, offset + to - from, message, isError)
+                .withCode(code)
+                .withAdvice(advice);
+    }
+
+    /** Whether javac's parser found it. The errors after such a one mostly follow from it. */
+    public boolean isSyntaxError() {
+        return SYNTAX_CODE.matcher(code).matches();
+    }
+
+    /** The name that javac could not find. It takes the unknown class in {@code Unknown.member.other} for a package. */
+    public Optional<String> unresolvedName() {
+        return code.startsWith("cant.resolve") || code.equals("doesnt.exist")
+                ? UNRESOLVED
+                        .matcher(message)
+                        .results()
+                        .map(name -> name.group(1))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** The message without package names, and without javac's details about each overload and type variable. */
+    public String summary() {
+        if (Texts.sourceOf(message).isPresent()) {
+            return message;
+        }
+        String text =
+                code.equals("cant.apply.symbols") ? message.lines().findFirst().orElse("") : message;
+        // The packages are what tells ambiguous classes apart.
+        return (code.equals("ref.ambiguous") ? text : PACKAGE.matcher(text).replaceAll(""))
+                .replace(" in class  ", " ")
+                .replaceAll("\\R\\s*symbol:", ":")
+                .replaceAll(";?\\R", "; ")
+                .replaceAll("\\s+", " ");
+    }
+
+    /** What {@code jshell} prints above the line. */
+    public List<String> heading() {
+        return ResultFormat.heading(this);
     }
 
     public boolean isInAnImport() {
@@ -40,7 +113,11 @@ public record CompileProblem(
     }
 
     public CompileProblem in(String sourceFile) {
-        return new CompileProblem(message, isError, from, to, line, column, lineText, sourceFile);
+        return in(sourceFile, line);
+    }
+
+    public CompileProblem in(String sourceFile, int lineOfFile) {
+        return new CompileProblem(message, isError, from, to, lineOfFile, column, lineText, sourceFile, code, advice);
     }
 
     /** The first error on one line: {@code "cannot find symbol: method increment(String)"}. */
@@ -61,10 +138,8 @@ public record CompileProblem(
                 .orElse("the compiler does not take it");
     }
 
-    /** The marks below {@link #lineText}, as {@code jshell} draws them: {@code ^} for one character, else {@code ^--^}. */
-    public String marks() {
-        String indent = lineText.substring(0, column - 1).replaceAll("[^\t]", " ");
-        int length = Math.min(to - from, lineText.length() - column + 1);
-        return indent + (length <= 1 ? "^" : "^" + "-".repeat(length - 2) + "^");
+    /** The line, with the problem marked. */
+    public Part.Excerpt excerpt(String margin) {
+        return new Part.Excerpt(margin, lineText, column - 1, Math.min(lineText.length(), column - 1 + to - from));
     }
 }

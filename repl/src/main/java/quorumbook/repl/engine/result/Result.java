@@ -119,9 +119,12 @@ public sealed interface Result {
         @Override
         public List<String> shown() {
             List<String> lines = ResultFormat.problems(problems);
-            lostVariable.ifPresent(
-                    name -> lines.add(Texts.of("|  The variable {0} of before is gone; declare it again.", name)));
+            lostVariableNote().ifPresent(lines::add);
             return lines;
+        }
+
+        public Optional<String> lostVariableNote() {
+            return lostVariable.map(name -> Texts.of("|  The variable {0} of before is gone; declare it again.", name));
         }
     }
 

@@ -30,24 +30,27 @@ final class ResultFormat {
         }
     }
 
-    /** Our advice below the compiler's message stays translatable. */
-    private static Stream<String> linesOf(String message) {
-        return Texts.sourceOf(message)
-                .filter(source -> source.template().equals("{0}\n{1}"))
-                .map(source -> source.arguments().stream().flatMap(ResultFormat::linesOf))
-                .orElseGet(() -> message.matches(".+") ? Stream.of(message) : message.lines());
+    static List<String> heading(CompileProblem problem) {
+        List<String> lines = new ArrayList<>();
+        lines.add(problem.isError() ? "|  Error:" : "|  Warning:");
+        if (!problem.file().isEmpty()) {
+            lines.add("|  " + problem.file() + ":" + problem.line());
+        }
+        // Splitting a message of ours would lose its template.
+        String message = problem.message();
+        (message.contains("\n") ? message.lines() : Stream.of(message))
+                .forEach(line -> lines.add(Texts.of("|  {0}", line)));
+        return lines;
     }
 
     static List<String> problems(List<CompileProblem> problems) {
         List<String> lines = new ArrayList<>();
         for (CompileProblem problem : problems) {
-            lines.add(problem.isError() ? "|  Error:" : "|  Warning:");
-            if (!problem.file().isEmpty()) {
-                lines.add("|  " + problem.file() + ":" + problem.line());
+            lines.addAll(heading(problem));
+            problem.excerpt("|  ").text().lines().forEach(lines::add);
+            if (!problem.advice().isEmpty()) {
+                lines.add(Texts.of("|  {0}", problem.advice()));
             }
-            linesOf(problem.message()).forEach(line -> lines.add(Texts.of("|  {0}", line)));
-            lines.add("|  " + problem.lineText());
-            lines.add("|  " + problem.marks());
         }
         return lines;
     }

@@ -40,6 +40,33 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
                 .toList();
     }
 
+    /** What the compiler says of each declaration that still lacks something. */
+    List<Result.Rejected> unresolved() {
+        List<Snippet> lacking = snippets()
+                .filter(each -> shell.status(each) != Snippet.Status.VALID)
+                .toList();
+        return lacking.stream()
+                .map(each -> new Result.Rejected(each.source(), problems(each), Optional.empty()))
+                .toList();
+    }
+
+    private List<CompileProblem> problems(Snippet snippet) {
+        ResultMapper results = new ResultMapper(shell, new UnresolvedReferences(shell));
+        String source = SnippetEdits.written(snippet.source());
+        List<CompileProblem> problems = new ArrayList<>(results.problems(snippet, source, 0));
+        if (snippet instanceof DeclarationSnippet declaration
+                && shell.unresolvedDependencies(declaration).findAny().isPresent()) {
+            // JShell tells where a name is missing only for a statement, which cannot wait for a later declaration.
+            String opening = "{ class $Local {";
+            Snippet statement =
+                    shell.eval(opening + snippet.source() + "\n;}}").get(0).snippet();
+            results.problems(statement, source, -opening.length()).stream()
+                    .filter(each -> each.unresolvedName().isPresent())
+                    .forEach(problems::add);
+        }
+        return problems;
+    }
+
     CallTargets targets() {
         return log.targets(texts());
     }
@@ -131,7 +158,9 @@ record LearnerCode(JShell shell, WaitingDeclarations waiting, SourceClasses sour
         }
         List<CompileProblem> problems = rejected.problems().stream()
                 .map(problem -> problem.message().startsWith("cannot find symbol")
-                        ? unusable(problem.message()).map(problem::withMessage).orElse(problem)
+                        ? unusable(problem.message())
+                                .map(problem.withAdvice("")::withMessage)
+                                .orElse(problem)
                         : problem)
                 .toList();
         return new Result.Rejected(rejected.source(), problems, rejected.lostVariable());

@@ -240,13 +240,8 @@ final class LocalShell implements Shell {
         return evaluate(written, written, 0);
     }
 
-    /** What the compiler says of each declaration that still lacks something. */
-    List<CompileProblem> unresolvedProblems() {
-        return learnerCode
-                .snippets()
-                .filter(each -> shell.status(each) != Status.VALID)
-                .flatMap(each -> results.problems(each, each.source(), 0).stream())
-                .toList();
+    LearnerCode learnerCode() {
+        return learnerCode;
     }
 
     /** JShell drops a definition for its successor even if that does not compile. */

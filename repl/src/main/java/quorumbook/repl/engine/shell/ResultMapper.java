@@ -3,7 +3,6 @@ package quorumbook.repl.engine.shell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Diag;
@@ -20,6 +19,7 @@ import jdk.jshell.TypeDeclSnippet;
 import jdk.jshell.UnresolvedReferenceException;
 import jdk.jshell.VarSnippet;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.ExceptionInfo;
 import quorumbook.repl.engine.result.Result;
@@ -164,19 +164,20 @@ final class ResultMapper {
 
     /** The compiler's errors and warnings for a snippet. */
     List<CompileProblem> problems(Snippet snippet, String whole, int offset) {
-        return shell.diagnostics(snippet)
-                .map(each -> problem(each, snippet.source(), whole, offset))
-                .toList();
+        return Advice.withoutFollowUps(
+                shell.diagnostics(snippet)
+                        .map(each -> problem(each, snippet.source(), whole, offset))
+                        .toList(),
+                whole);
     }
 
     private static CompileProblem problem(Diag diag, String source, String whole, int offset) {
-        // "location: class" names JShell's wrapper class, which means nothing to the learner.
-        String message = diag.getMessage(Locale.ROOT)
-                .lines()
-                .filter(line -> !line.strip().startsWith("location:"))
-                .collect(Collectors.joining("\n"));
+
         int from = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getStartPosition()));
         int to = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getEndPosition()));
-        return CompileProblem.at(whole, from, to, message, diag.isError());
+        return Advice.explain(
+                CompileProblem.at(whole, from, to, diag.getMessage(Locale.ROOT), diag.isError()),
+                diag.getCode(),
+                whole);
     }
 }

@@ -19,6 +19,11 @@ public interface Shell extends AutoCloseable {
         return LocalShell.open(link, classPath, compilerOptions);
     }
 
+    /** The source of a result as the learner wrote it, without what was changed for JShell. */
+    static String written(String snippet) {
+        return SnippetEdits.written(snippet);
+    }
+
     /** Splits off the first snippet of a source. */
     Piece analyze(String source);
 

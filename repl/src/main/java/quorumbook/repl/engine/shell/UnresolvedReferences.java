@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.advice.Advice;
 
 /** Describes the names that a declaration uses and that are not declared yet. */
 record UnresolvedReferences(JShell shell) {
@@ -31,11 +32,12 @@ record UnresolvedReferences(JShell shell) {
 
     static String inWords(DeclarationSnippet snippet, List<String> missing) {
         boolean needsOverload = missing.stream().anyMatch(each -> each.startsWith("method " + snippet.name() + "("));
-        return Texts.of(
+        String clause = Texts.of(
                 needsOverload
                         ? "{0} cannot find {1}; if that is an overload, put both into a class"
                         : "{0} cannot be used until {1} is declared",
                 snippet.name(),
                 Texts.join(", and ", missing));
+        return Advice.appended(clause, Advice.aboutMissing(missing).orElse(""));
     }
 }

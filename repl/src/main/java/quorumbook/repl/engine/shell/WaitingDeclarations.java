@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +14,7 @@ import jdk.jshell.Diag;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.VarSnippet;
+import quorumbook.repl.engine.advice.Advice;
 
 /**
  * Methods, types and callback variables that JShell rejected only because something they use is declared later. JShell accepts a plain forward
@@ -22,8 +22,6 @@ import jdk.jshell.VarSnippet;
  * of the later interface, or a nested type of the later class.
  */
 final class WaitingDeclarations {
-    private static final Set<String> FOLLOW_UP_ERRORS =
-            Set.of("compiler.err.except.never.thrown.in.try", "compiler.err.method.does.not.override.superclass");
 
     /** For {@code Later.Nested}, javac says that there is no such package. */
     private static final Pattern CLASS_TAKEN_FOR_A_PACKAGE = Pattern.compile("package (\\p{Lu}[\\w$]*)");
@@ -75,7 +73,7 @@ final class WaitingDeclarations {
             if (error.getCode().equals("compiler.err.doesnt.exist") && type.lookingAt()) {
                 missing.add("class " + type.group(1));
                 isBeyondJShell = true;
-            } else if (FOLLOW_UP_ERRORS.contains(error.getCode())) {
+            } else if (Advice.AFTER_UNRESOLVED.contains(error.getCode().replace("compiler.err.", ""))) {
                 isBeyondJShell = true;
             } else if (error.getCode().startsWith("compiler.err.cant.resolve")
                     && !message.contains("location: variable")
@@ -90,6 +88,10 @@ final class WaitingDeclarations {
 
     void remove(String name) {
         bySignature.values().removeIf(each -> each.snippet().name().equals(name));
+    }
+
+    void clear() {
+        bySignature.clear();
     }
 
     List<Waiting> all() {

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.engine.advice.Advice;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.input.JavaSources;
 
@@ -55,22 +57,27 @@ public final class OpenedFiles {
 
     /** The first error of a declaration, with its file and line where those are known. */
     String describe(Result.Rejected broken) {
-        CompileProblem first = broken.problems().get(0);
-        String error = CompileProblem.inAClause(List.of(first));
-        int index = first.file().isEmpty()
-                ? broken.source()
-                        .lines()
-                        .map(String::strip)
-                        .toList()
-                        .indexOf(first.lineText().strip())
-                : first.line() - 1;
-        Position position = find(new SnippetLine(broken.source(), Math.max(0, index)))
-                .orElse(new Position(first.file(), first.line()));
-        return position.file().isEmpty()
+        CompileProblem first = locate(broken.source(), broken.problems().get(0));
+        String error = Advice.appended(CompileProblem.inAClause(List.of(first)), first.advice());
+        return first.file().isEmpty()
                 ? Message.of(
                         "the line \"{0}\" does not compile: {1}",
                         first.lineText().strip(), error)
-                : Message.of("{0}:{1} does not compile: {2}", position.file(), position.line(), error);
+                : Message.of("{0}:{1} does not compile: {2}", first.file(), first.line(), error);
+    }
+
+    /** A problem of that snippet, with its file and line if the snippet is from a file. */
+    public CompileProblem locate(String snippet, CompileProblem problem) {
+        String source = Shell.written(snippet);
+        List<String> lines = source.lines().map(String::strip).toList();
+        // A problem counts the lines of its input, which may have other snippets before this one.
+        int index = problem.file().isEmpty()
+                ? lines.subList(0, Math.min(lines.size(), problem.line()))
+                        .lastIndexOf(problem.lineText().strip())
+                : problem.line() - 1;
+        return find(new SnippetLine(source, Math.max(0, index)))
+                .map(position -> problem.in(position.file(), position.line()))
+                .orElse(problem);
     }
 
     /** Empty unless the latest file that has the whole snippet has it exactly once. */

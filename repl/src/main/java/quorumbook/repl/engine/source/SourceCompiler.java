@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
@@ -124,14 +123,11 @@ record SourceCompiler(LibraryFiles libraries, List<String> options) {
         }
 
         CompileProblem problem(Diagnostic<?> error) {
-            String message = error.getMessage(Locale.ROOT)
-                    .lines()
-                    .filter(line -> !line.strip().startsWith("location:"))
-                    .collect(Collectors.joining("\n"))
-                    .replace(SNIPPET_PACKAGE + ".", "");
-            return CompileProblem.at(
-                            file.text(), offset(error.getPosition()), offset(error.getEndPosition()), message, true)
-                    .in(file.name());
+            String message = error.getMessage(Locale.ROOT).replace(SNIPPET_PACKAGE + ".", "");
+
+            CompileProblem problem = CompileProblem.at(
+                    file.text(), offset(error.getPosition()), offset(error.getEndPosition()), message, true);
+            return Advice.explain(problem, error.getCode(), file.text()).in(file.name());
         }
 
         private int offset(long position) {

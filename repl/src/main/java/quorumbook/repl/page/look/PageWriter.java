@@ -53,6 +53,9 @@ public final class PageWriter {
         if (part instanceof Part.Table table) {
             return grid(table).rows(look, width);
         }
+        if (part instanceof Part.Excerpt excerpt) {
+            return ExcerptRows.of(excerpt, look, width);
+        }
         if (part instanceof Part.Lanes lanes) {
             return LaneRows.of(lanes, look, width);
         }

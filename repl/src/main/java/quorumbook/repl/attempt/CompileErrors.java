@@ -1,0 +1,70 @@
+package quorumbook.repl.attempt;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.snippet.OpenedFiles;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+
+/** Shows compile errors. */
+public final class CompileErrors {
+    private static final int COLUMNS = 80;
+
+    /** Of 22, which leaves room for the count of the other errors and for a sentence of the caller's. */
+    private static final int ROWS = 18;
+
+    private CompileErrors() {}
+
+    /** The first errors of a file, as many as fit on one screen, and the number of the others. */
+    public static Page page(List<CompileProblem> errors) {
+        Page page = Page.empty();
+        Set<String> explained = new HashSet<>();
+        for (int index = 0; index < errors.size(); index++) {
+            CompileProblem error = errors.get(index);
+            Page longer = page.then(one(explained.add(error.advice()) ? error : error.withAdvice("")));
+            if (index > 0 && new PageWriter(Look.plain()).rows(longer, COLUMNS).size() > ROWS) {
+                int rest = errors.size() - index;
+                return page.then(Page.of(Span.faint(
+                        rest == 1
+                                ? Texts.of("There is 1 more error, in line {0}.", error.line())
+                                : Texts.of("There are {0} more errors, from line {1} on.", rest, error.line()))));
+            }
+            page = longer;
+        }
+        return page;
+    }
+
+    private static Page one(CompileProblem error) {
+        Page.Writing page = Page.writing()
+                .indented(2, Span.strong(error.file() + ":" + error.line() + ": "), Span.bad(error.summary()));
+        if (!error.lineText().isBlank()) {
+            page.page(new Page(List.of(error.excerpt("    "))));
+        }
+        return page.page(advice("  ", error)).done();
+    }
+
+    /** In the layout of {@code jshell}, with the file and line if the snippet is from one of these files. */
+    static Page ofSnippet(Result.Rejected rejected, OpenedFiles files) {
+        Page.Writing page = Page.writing();
+        for (CompileProblem problem : rejected.problems()) {
+            files.locate(rejected.source(), problem).heading().forEach(line -> page.indented(3, Span.bad(line)));
+            page.page(new Page(List.of(problem.excerpt("|  ")))).page(advice("|  ", problem));
+        }
+        rejected.lostVariableNote().ifPresent(note -> page.indented(3, Span.bad(note)));
+        return page.done();
+    }
+
+    private static Page advice(String margin, CompileProblem problem) {
+        return problem.advice().isEmpty()
+                ? Page.empty()
+                : Page.writing()
+                        .indented(margin.length(), Span.plain(margin), Span.plain(problem.advice()))
+                        .done();
+    }
+}

@@ -1,0 +1,128 @@
+package quorumbook.repl.engine.advice;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.JavaWords;
+
+/** Finds a missing or extra brace by the indentation. javac ignores that, and so notices the mistake many lines later. */
+final class Braces {
+    private static final Pattern LINE_OF_CODE = Pattern.compile("(?m)^(\\h*+)(.*\\S)");
+    private static final Pattern LABEL = Pattern.compile("(?:case|default)\\b.*|\\w+:");
+
+    private final String source;
+    private final List<Line> lines;
+    private final Deque<Block> open = new ArrayDeque<>();
+
+    /** @param code without indentation and comments; it begins at the offset {@code start} */
+    private record Line(int indent, int start, String code) {
+        int end() {
+            return start + code.length();
+        }
+
+        boolean closes() {
+            return code.startsWith("}");
+        }
+
+        boolean endsStatement() {
+            return code.matches(".*[;{}:]");
+        }
+    }
+
+    /** Its closing brace lines up with the first line of its statement, or with the line of its opening brace. */
+    private record Block(Line statement, Line opening) {}
+
+    private Braces(String source, String code) {
+        this.source = source;
+        this.lines = LINE_OF_CODE
+                .matcher(code)
+                .results()
+                .map(line -> new Line(line.group(1).replace("\t", "    ").length(), line.start(2), line.group(2)))
+                .toList();
+    }
+
+    static Optional<CompileProblem> problem(String source) {
+        JavaWords words = new JavaWords(source);
+        String code = words.code();
+        int unclosed =
+                code.chars().map(each -> each == '{' ? 1 : each == '}' ? -1 : 0).sum();
+        return unclosed == 0 || words.hasUnclosedLiteralOrComment()
+                ? Optional.empty()
+                : Optional.of(new Braces(source, code).find(unclosed > 0));
+    }
+
+    private CompileProblem find(boolean lacksClosing) {
+        Line statement = lines.get(0);
+        Line previous = statement;
+        for (Line line : lines) {
+            statement = previous.endsStatement() || line.indent() <= statement.indent() ? line : statement;
+            if (lacksClosing && leavesBlock(previous, line)) {
+                break;
+            }
+            if (!lacksClosing
+                    && line.closes()
+                    && !open.isEmpty()
+                    && line.indent() > open.element().opening().indent()) {
+                return unopened(line, 0);
+            }
+            for (int at = 0; at < line.code().length(); at++) {
+                char each = line.code().charAt(at);
+                if (each == '{') {
+                    open.push(new Block(statement, line));
+                } else if (each == '}' && open.poll() == null) {
+                    return unopened(line, at);
+                }
+            }
+            previous = line;
+        }
+        Line opening = open.element().opening();
+        return error(
+                previous.end(),
+                Texts.of("a closing brace is missing"),
+                Texts.of(
+                        "The block of \"{0}\" is not closed. Its } probably belongs after this line.",
+                        source.substring(opening.start(), opening.end())));
+    }
+
+    private boolean leavesBlock(Line previous, Line line) {
+        if (open.isEmpty()
+                || previous.indent() == 0
+                || LABEL.matcher(line.code()).matches()) {
+            return false;
+        }
+        int margin = open.element().statement().indent();
+        // Without its brace, "} else" may keep its space.
+        int indent = line.code().matches("(?:else|catch|finally)\\b.*") ? line.indent() - 1 : line.indent();
+        return indent < margin || (indent == margin && !line.closes());
+    }
+
+    /** For a closing brace without a partner. An indented body above it shows that the opening one is missing. */
+    private CompileProblem unopened(Line closing, int at) {
+        int header = lines.indexOf(closing) - 1;
+        while (header >= 0 && lines.get(header).indent() > closing.indent()) {
+            header--;
+        }
+        if (at == 0
+                && header >= 0
+                && lines.get(header).indent() == closing.indent()
+                && !lines.get(header).endsStatement()) {
+            Line last = lines.get(lines.get(header + 1).code().startsWith("throws") ? header + 1 : header);
+            return error(
+                    last.end(), Texts.of("an opening brace is missing"), Texts.of("Add { where this block begins."));
+        }
+        return error(
+                closing.start() + at,
+                Texts.of("there is one closing brace too many"),
+                Texts.of("Remove this } or one above it, or add the { that it should close."));
+    }
+
+    private CompileProblem error(int offset, String message, String advice) {
+        return CompileProblem.at(source, offset, offset + 1, message, true)
+                .withCode("expected")
+                .withAdvice(advice);
+    }
+}

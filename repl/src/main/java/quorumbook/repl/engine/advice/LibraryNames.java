@@ -1,0 +1,93 @@
+package quorumbook.repl.engine.advice;
+
+import java.lang.reflect.Member;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+
+/** Looks up what the learner may have meant in the JDK and the clients, which this JVM has too. It initializes no class. */
+final class LibraryNames {
+    /** Imported classes whose nested classes and constants tutorials use by their simple names. */
+    private static final List<String> OWNERS = List.of(
+            "org.apache.zookeeper.KeeperException",
+            "org.apache.zookeeper.CreateMode",
+            "org.apache.zookeeper.AddWatchMode",
+            "org.apache.zookeeper.ZooDefs",
+            "org.apache.zookeeper.ZooDefs$Ids",
+            "org.apache.zookeeper.Watcher",
+            "org.apache.zookeeper.Watcher$Event",
+            "org.apache.zookeeper.Watcher$Event$EventType",
+            "org.apache.zookeeper.Watcher$Event$KeeperState",
+            "org.apache.zookeeper.AsyncCallback",
+            "org.apache.zookeeper.OpResult",
+            "java.nio.charset.StandardCharsets",
+            "java.util.concurrent.TimeUnit",
+            "java.util.Map");
+
+    /** Packages that are not imported. */
+    private static final List<String> PACKAGES = List.of(
+            "java.util.concurrent.atomic",
+            "java.util.concurrent.locks",
+            "java.time",
+            "java.nio",
+            "java.nio.charset",
+            "java.sql",
+            "javax.sql",
+            "org.apache.zookeeper.data",
+            "org.apache.kafka.common.errors",
+            "org.apache.kafka.common.config",
+            "org.apache.kafka.common.header",
+            "org.apache.curator.framework",
+            "org.apache.curator.retry");
+
+    private LibraryNames() {}
+
+    /** How to write a class or a constant that is not found by its simple name. */
+    static Optional<String> advice(String name) {
+        if (!name.matches("[A-Z]\\w+")) {
+            return Optional.empty();
+        }
+        return OWNERS.stream()
+                .filter(owner -> members(owner).contains(name))
+                .map(owner -> owner.substring(owner.lastIndexOf('.') + 1).replace('$', '.'))
+                .map(owner -> Texts.of("{0} is declared inside {1}. Write {2}.", name, owner, owner + "." + name))
+                .findFirst()
+                .or(() -> PACKAGES.stream()
+                        .map(each -> each + "." + name)
+                        .filter(type -> load(type).isPresent())
+                        .map(type -> Texts.of(
+                                "{0} is not imported. Add this line above your code: {1}",
+                                name, "import " + type + ";"))
+                        .findFirst());
+    }
+
+    /** The names of the public methods, fields and nested classes. */
+    static List<String> members(String className) {
+        try {
+            return load(className).stream()
+                    .flatMap(type -> Stream.concat(
+                            Stream.<Member>concat(Stream.of(type.getMethods()), Stream.of(type.getFields()))
+                                    .map(Member::getName),
+                            Stream.of(type.getClasses()).map(Class::getSimpleName)))
+                    .distinct()
+                    .toList();
+        } catch (LinkageError e) {
+            // One of them needs an optional library.
+            return List.of();
+        }
+    }
+
+    /** @param name as Java source or a class file has it */
+    private static Optional<Class<?>> load(String name) {
+        if (!name.matches("(?:javax?|org\\.apache)\\..*")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Class.forName(
+                    name.replaceAll("([A-Z]\\w*)\\.", "$1\\$"), false, LibraryNames.class.getClassLoader()));
+        } catch (ClassNotFoundException | LinkageError e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.Snippet;
+
+/** What a shell had declared at one time. Returning to it is much faster than declaring all of that in a new shell. */
+record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting) {
+    static Checkpoint of(LearnerCode code) {
+        return new Checkpoint(
+                code.shell()
+                        .snippets()
+                        .filter(each -> code.shell().status(each).isActive())
+                        .toList(),
+                code.sources().inputs(),
+                !code.waiting().all().isEmpty());
+    }
+
+    /** Drops what was declared since. Returns false if that is not enough, because something of its own has been replaced. */
+    boolean restore(LearnerCode code) {
+        // JShell may compile overloads into one class, where a dropped one would stay visible.
+        if (hadWaiting || !Collections.disjoint(methodNames(active), methodNames(addedLastFirst(code)))) {
+            return false;
+        }
+        code.waiting().clear();
+        addedLastFirst(code).forEach(code.shell()::drop);
+        for (String input : code.sources().inputs()) {
+            if (!sources.contains(input)) {
+                code.sources().names(input).forEach(code.sources()::remove);
+            }
+        }
+        code.log().retain(code.texts());
+        return equals(of(code));
+    }
+
+    private List<Snippet> addedLastFirst(LearnerCode code) {
+        List<Snippet> added = new ArrayList<>(of(code).active());
+        added.removeAll(active);
+        Collections.reverse(added);
+        return added;
+    }
+
+    private static List<String> methodNames(List<Snippet> snippets) {
+        return snippets.stream()
+                .filter(MethodSnippet.class::isInstance)
+                .map(each -> ((MethodSnippet) each).name())
+                .toList();
+    }
+}

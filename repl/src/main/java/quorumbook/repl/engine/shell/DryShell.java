@@ -1,0 +1,182 @@
+package quorumbook.repl.engine.shell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import quorumbook.agent.protocol.Payload;
+import quorumbook.agent.protocol.ReplyType;
+import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.Predefined;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ShellLines;
+
+/** A shell that compiles inputs as the prompt does, and runs none of them. Not thread-safe. */
+final class DryShell implements AutoCloseable {
+    /** JShell keeps even dropped snippets, so a shell that has seen this many is replaced. */
+    private static final int MAX_SNIPPETS = 1500;
+
+    private final Supplier<LocalShell> opening;
+    private final List<Step> steps = new ArrayList<>();
+    private LocalShell shell;
+
+    private record Step(Checkpoint before, String input, List<Result.Rejected> rejections) {}
+
+    /**
+     * @param input its index among the loaded ones
+     * @param problem with its position in that input
+     */
+    record InputError(int input, CompileProblem problem) {}
+
+    /** @param cluster decides which imports and predefined names there are */
+    DryShell(String classPath, Connections cluster, List<String> options) {
+        this.opening = () -> {
+            LocalShell opened = LocalShell.open(new NoJvm(), classPath, options);
+            Predefined.declarations(cluster).forEach(opened::preload);
+            return opened;
+        };
+        this.shell = opening.get();
+    }
+
+    static boolean isJava(String input) {
+        return Language.of(input) == Language.JAVA
+                && ShellLines.unlessVariable(input).isEmpty();
+    }
+
+    /** Valid until the next {@link #load}. */
+    Shell shell() {
+        return shell;
+    }
+
+    InputReader reader() {
+        return new InputReader(java -> shell.completeness(java) == Completeness.INCOMPLETE);
+    }
+
+    List<String> loaded() {
+        return steps.stream().map(Step::input).toList();
+    }
+
+    /** Afterwards the shell has these inputs and no others. Those before the first changed one are not compiled again. */
+    void load(List<String> inputs) {
+        int same = 0;
+        while (same < Math.min(steps.size(), inputs.size())
+                && steps.get(same).input().equals(inputs.get(same))) {
+            same++;
+        }
+        if (same < steps.size()) {
+            keepAtMost(same);
+        }
+        for (String input : inputs.subList(steps.size(), inputs.size())) {
+            Checkpoint before = Checkpoint.of(shell.learnerCode());
+            steps.add(new Step(
+                    before,
+                    input,
+                    compile(input).stream()
+                            .filter(Result.Rejected.class::isInstance)
+                            .map(Result.Rejected.class::cast)
+                            .toList()));
+        }
+    }
+
+    private void keepAtMost(int count) {
+        int kept = shell.learnerCode().shell().snippets().count() > MAX_SNIPPETS ? -1 : count;
+        while (kept >= 0 && !steps.get(kept).before().restore(shell.learnerCode())) {
+            kept--;
+        }
+        steps.subList(Math.max(0, kept), steps.size()).clear();
+        if (kept < 0) {
+            LocalShell old = shell;
+            shell = opening.get();
+            old.close();
+        }
+    }
+
+    private List<Result> compile(String input) {
+        List<Result> results = new ArrayList<>();
+        Optional<JavaSources> sources = JavaSources.of(input);
+        if (sources.isEmpty()) {
+            compileSnippets(input, results);
+        } else {
+            shell.evaluate(input, input, 0)
+                    .ifPresentOrElse(
+                            results::add,
+                            () -> shell.snippetsOf(sources.get().files().get(0))
+                                    .forEach(each -> compileSnippets(each, results)));
+            results.addAll(shell.retryWaiting());
+        }
+        return results;
+    }
+
+    private void compileSnippets(String input, List<Result> results) {
+        String rest = input;
+        while (!rest.isBlank()) {
+            Shell.Piece piece = shell.analyze(rest);
+            String snippet = piece.snippet().orElse(rest).strip();
+            shell.evaluate(snippet, snippet, 0).ifPresent(results::add);
+            results.addAll(shell.retryWaiting());
+            rest = piece.snippet().isEmpty() ? "" : piece.remaining();
+        }
+    }
+
+    /** The errors of the loaded inputs, including the names that they use and nothing declares. */
+    List<InputError> errors() {
+        List<InputError> errors = new ArrayList<>();
+        for (int index = 0; index < steps.size(); index++) {
+            for (Result.Rejected rejected : steps.get(index).rejections()) {
+                errors.addAll(locate(rejected, index));
+            }
+        }
+        shell.learnerCode().unresolved().forEach(each -> errors.addAll(locate(each, steps.size() - 1)));
+        return errors;
+    }
+
+    /** A declaration that has waited is rejected at a later step than its own. */
+    private List<InputError> locate(Result.Rejected rejected, int step) {
+        // JShell adds a missing semicolon.
+        String snippet = LearnerCode.written(rejected.source()).replaceFirst(";\\z", "");
+        int index = IntStream.rangeClosed(0, step)
+                .filter(each -> steps.get(each).input().contains(snippet))
+                .max()
+                .orElse(step);
+        String input = steps.get(index).input();
+        return rejected.problems().stream()
+                .filter(CompileProblem::isError)
+                .map(each ->
+                        each.movedTo(input, Math.max(0, input.indexOf(sourceOf(each, input, snippet))) + each.from()))
+                .map(each -> new InputError(index, each))
+                .toList();
+    }
+
+    /** The text that the problem's offsets refer to. */
+    private static String sourceOf(CompileProblem problem, String input, String snippet) {
+        return JavaSources.of(input)
+                .flatMap(sources -> sources.textOf(problem.file()))
+                .orElse(snippet);
+    }
+
+    @Override
+    public void close() {
+        shell.close();
+    }
+
+    /** Pretends that every class was loaded and every snippet ran. */
+    private static final class NoJvm implements AgentLink {
+        @Override
+        public byte[] perform(byte[] command) {
+            return Payload.of(ReplyType.VALUE, "");
+        }
+
+        @Override
+        public byte[] load(byte[] load) {
+            return Payload.done();
+        }
+
+        @Override
+        public void repeatAfterRestart(byte[] invocation) {}
+    }
+}

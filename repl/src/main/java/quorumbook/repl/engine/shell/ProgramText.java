@@ -1,0 +1,153 @@
+package quorumbook.repl.engine.shell;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.repl.engine.declaration.Definition;
+import quorumbook.repl.engine.declaration.ParsedMembers;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.InputReader.Input;
+import quorumbook.repl.input.JavaSources;
+import quorumbook.repl.input.SolutionFiles;
+
+/**
+ * The text of a program, and its Java as the prompt would read it.
+ *
+ * @param inputs normalized, so they have the text's lines but may differ within a line
+ */
+record ProgramText(String text, List<Input> inputs) {
+    private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
+    private static final Pattern IMPORT = Pattern.compile("import\\s[^;]*\\.\\s*([^.;\\s]+)");
+
+    static ProgramText of(String text, InputReader reader) {
+        String opened = SolutionFiles.submission("", text, path -> Optional.empty());
+        // A source file gets one line before it, which marks it.
+        int added = opened.equals(text) ? 0 : 1;
+        return new ProgramText(
+                text,
+                reader.numbered(opened).stream()
+                        .filter(input -> DryShell.isJava(input.text()))
+                        .map(input -> new Input(input.text(), input.line() - added))
+                        .toList());
+    }
+
+    List<String> sources() {
+        return inputs.stream().map(Input::text).toList();
+    }
+
+    int startOfLine(int index) {
+        return index <= 0
+                ? 0
+                : LINE_END.matcher(text)
+                        .results()
+                        .skip(index - 1L)
+                        .map(MatchResult::end)
+                        .findFirst()
+                        .orElse(text.length());
+    }
+
+    /** A problem of that input, at its place in the text. */
+    CompileProblem locate(Input input, CompileProblem problem) {
+        int start = startOfLine(input.line() + problem.line() - 1);
+        String line = text.substring(start).lines().findFirst().orElse("");
+        // What normalizing removes, such as a pasted prompt, is at the start of a line.
+        int removed = Math.max(0, line.indexOf(problem.lineText()));
+        return problem.movedTo(text, start + Math.min(line.length(), removed + problem.column() - 1));
+    }
+
+    /** All Java as one input, with empty lines in place of commands. */
+    Input allJava() {
+        List<String> lines = new ArrayList<>();
+        for (Input input :
+                inputs.stream().sorted(Comparator.comparingInt(Input::line)).toList()) {
+            lines.addAll(Collections.nCopies(Math.max(0, input.line() - lines.size()), ""));
+            input.text().lines().skip(Math.max(0, -input.line())).forEach(lines::add);
+        }
+        return new Input(String.join("\n", lines), 0);
+    }
+
+    /** The input that has the cursor on one of its lines. */
+    Optional<Input> at(int cursor) {
+        long line = LINE_END.matcher(text).region(0, cursor).results().count();
+        return inputs.stream()
+                .filter(each -> each.line() <= line
+                        && line < each.line() + each.text().lines().count())
+                .findFirst();
+    }
+
+    /** The names that it declares outside of classes. */
+    List<String> names() {
+        return sources().stream()
+                .flatMap(source -> declared(source).stream())
+                .map(ProgramText::name)
+                .toList();
+    }
+
+    /**
+     * The helpers that the program uses and does not replace, followed by its own inputs.
+     *
+     * @param alsoUsed selects the names of further helpers
+     */
+    List<String> after(List<String> helpers, Predicate<String> alsoUsed) {
+        if (helpers.isEmpty()) {
+            return sources();
+        }
+        List<String> own =
+                sources().stream().flatMap(source -> declared(source).stream()).toList();
+        List<Definition> others = new ArrayList<>();
+        for (String helper : helpers) {
+            List<String> declared = declared(helper);
+            if (declared.contains("*") || Collections.disjoint(declared, own)) {
+                others.add(new Definition(
+                        helper, declared.stream().map(ProgramText::name).toList()));
+            }
+        }
+        String used = Stream.concat(
+                        others.stream().flatMap(each -> each.names().stream()).filter(alsoUsed), sources().stream())
+                .collect(Collectors.joining("\n"));
+        return Stream.concat(Definition.usedBy(used, others).stream().map(Definition::source), sources().stream())
+                .toList();
+    }
+
+    /** The names, of which a method's has its parameter types after it. */
+    private static List<String> declared(String source) {
+        Matcher imported = IMPORT.matcher(source);
+        if (imported.lookingAt()) {
+            return List.of(imported.group(1));
+        }
+        return JavaSources.of(source)
+                .map(JavaSources::typeNames)
+                .orElseGet(() -> ParsedMembers.of(source + "\n;").members().stream()
+                        .flatMap(ProgramText::declared)
+                        .toList());
+    }
+
+    private static Stream<String> declared(Tree member) {
+        if (member instanceof MethodTree method) {
+            return Stream.of(method.getName().toString() + Signatures.parameterTypes(method));
+        }
+        if (member instanceof ClassTree type) {
+            return Stream.of(type.getSimpleName().toString());
+        }
+        return member instanceof VariableTree variable
+                ? Stream.of(variable.getName().toString())
+                : Stream.empty();
+    }
+
+    private static String name(String declared) {
+        return declared.replaceFirst("\\[.*", "");
+    }
+}

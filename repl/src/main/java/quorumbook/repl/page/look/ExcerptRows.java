@@ -1,0 +1,35 @@
+package quorumbook.repl.page.look;
+
+import java.util.List;
+import quorumbook.repl.page.Part;
+import quorumbook.repl.page.Tone;
+
+/** Fits a line of code and its marks into two rows. */
+final class ExcerptRows {
+    private static final String CUT = "...";
+
+    private ExcerptRows() {}
+
+    static List<Row> of(Part.Excerpt excerpt, Look look, int width) {
+        String before = shown(excerpt.line().substring(0, excerpt.from()), look).stripLeading();
+        String marked = shown(excerpt.line().substring(excerpt.from(), excerpt.to()), look);
+        String rest = shown(excerpt.line().substring(excerpt.from()), look).stripTrailing();
+        int room = width - Columns.of(excerpt.margin());
+        // A mark after the end of the line needs a column too.
+        int reserved = Math.max(1, Math.min(Columns.of(rest), room / 2));
+        String left = reversed(Columns.cut(reversed(before), room - reserved, CUT));
+        String right = Columns.cut(rest, room - Columns.of(left), CUT);
+        String marks = Part.Excerpt.marks(Math.min(Columns.of(marked), Columns.of(right)));
+        return List.of(
+                Row.of(Ink.of(Tone.PLAIN), excerpt.margin() + left + right),
+                Row.of(Ink.of(Tone.BAD), excerpt.margin() + " ".repeat(Columns.of(left)) + marks));
+    }
+
+    private static String shown(String code, Look look) {
+        return look.words(Harmless.inLine(code));
+    }
+
+    private static String reversed(String text) {
+        return new StringBuilder(text).reverse().toString();
+    }
+}
