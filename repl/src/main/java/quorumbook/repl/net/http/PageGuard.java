@@ -14,9 +14,17 @@ import java.util.regex.Pattern;
  */
 public record PageGuard(String token) {
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d{1,5})?");
+    private static final String NONCE = "nonce";
+    /** Diagrams have their positions in style attributes. Those cannot run code, and may load nothing from elsewhere. */
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self';"
-                    + " img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+            "default-src 'none'; script-src 'self' 'nonce-%1$s'; style-src 'self' 'nonce-%1$s';"
+                    + " style-src-attr 'unsafe-inline'; connect-src 'self'; img-src 'self' data:; base-uri 'none';"
+                    + " form-action 'self'; frame-ancestors 'none'";
+
+    /** What an inline script or style element needs in the response to that request. */
+    public static String nonce(Context request) {
+        return Objects.requireNonNull(request.attribute(NONCE));
+    }
 
     /** The route for a path relative to the page; the page itself is {@code path("")}. */
     public String path(String relative) {
@@ -30,7 +38,10 @@ public record PageGuard(String token) {
     /** Checks every request to that server. */
     public void install(JavalinConfig config) {
         config.routes.before(request -> {
-            request.header("Content-Security-Policy", POLICY)
+            request.attribute(NONCE, Secrets.create());
+            request.header("Content-Security-Policy", POLICY.formatted(nonce(request)))
+                    .header("Cross-Origin-Opener-Policy", "same-origin")
+                    .header("Cross-Origin-Resource-Policy", "same-origin")
                     .header("X-Content-Type-Options", "nosniff")
                     .header("Referrer-Policy", "same-origin")
                     .header("Cache-Control", "no-store");
