@@ -1,24 +1,31 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.i18n.Translator
-@param quorumbook.repl.workbook.web.PageView page
+@param quorumbook.repl.workbook.web.PageView.Document document
 <!doctype html>
 <html lang="${Translator.current().language()}">
 <head>
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1">
-    <title>${Texts.of("Your cluster · Quorumbook")}</title>
+    <title>Quorumbook</title>
     <link rel="icon" href="data:,">
     <link rel="stylesheet" href="picture.css">
     <link rel="stylesheet" href="web.css">
     <link rel="stylesheet" href="failure.css">
     <link rel="stylesheet" href="figure.css">
+    <link rel="stylesheet" href="workbook.css">
+    <link rel="stylesheet" href="editor.css">
+    <script id="modules" type="importmap" nonce="${document.nonce()}">$unsafe{document.importMap()}</script>
     <script type="module" src="figure.js"></script>
     <script type="module" src="failure.js"></script>
     <script type="module" src="web.js"></script>
+    <script type="module" src="workbook.js"></script>
 </head>
-<body>
-@template.web.live(page)
-<div id="failure" role="main"></div>
+<body data-view="${document.page().view()}">
+@template.web.live(document.page())
+<div id="case">
+    <p id="earlier" class="banner" role="status" hidden>${Texts.of("This case belongs to the text before your last edit. Check again to test the new text.")}</p>
+    <div id="failure"></div>
+</div>
 <footer>
     <button id="freeze" type="button" aria-keyshortcuts="F">${Texts.of("Freeze")}</button>
     <button id="back" type="button" aria-keyshortcuts="ArrowLeft">${Texts.of("← Back")}</button>
@@ -33,6 +40,7 @@
    data-text-resume="${Texts.of("Go live")}"
    data-text-freeze="${Texts.of("Freeze")}"
    data-text-silent="${Texts.of("The workbook does not answer.")}"
+   data-text-unsaved="${Texts.of("Nothing was run, because your text is not saved.")}"
    data-text-past="${Texts.of("This is the past. Go live to act on a server.")}"
    data-text-inapplicable="${Texts.of("That does not apply to {0} now.")}"></p>
 </body>

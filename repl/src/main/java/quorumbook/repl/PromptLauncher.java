@@ -44,6 +44,7 @@ final class PromptLauncher {
     /** In the playground, this command waits for the servers and prints their addresses. */
     private static final String SHOW_PLAYGROUND = "/play";
 
+    private static final String OPEN_PAGE = "/web";
     private static final String DAYS_AHEAD = "QUORUMBOOK_DAYS_AHEAD";
 
     private static final LongSupplier SEEDS = () -> ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE);
@@ -67,8 +68,8 @@ final class PromptLauncher {
             Program program = Program.begin(places, choice);
             Optional<InteractiveScreen> terminal = found(finding);
             return terminal.isEmpty()
-                    ? script(program, book, start.playground())
-                    : interactive(program, book, terminal.get(), start.playground());
+                    ? script(program, book, start)
+                    : interactive(program, book, terminal.get(), start);
         } catch (RuntimeException e) {
             found(finding).ifPresent(InteractiveScreen::close);
             throw e;
@@ -106,8 +107,8 @@ final class PromptLauncher {
         }
     }
 
-    private static int interactive(
-            Program begun, Book book, InteractiveScreen terminal, Optional<ClusterSpec> playground) {
+    private static int interactive(Program begun, Book book, InteractiveScreen terminal, Prompt.Start start) {
+        Optional<ClusterSpec> playground = start.playground();
         Places places = begun.places();
         begun.reportTo(terminal);
         LogSetup.reportUncaughtTo(message -> terminal.happened(Page.of(Span.bad(message))));
@@ -124,11 +125,20 @@ final class PromptLauncher {
             moveReviewClock(workbook, System.getenv().getOrDefault(DAYS_AHEAD, ""));
             inBackground(workbook.classroom()::resume);
             if (playground.isPresent()) {
-                return InteractivePrompt.run(conversation, screen, places.typed(), SHOW_PLAYGROUND);
+                return InteractivePrompt.run(
+                        conversation,
+                        screen,
+                        places.typed(),
+                        start.opensPage() ? SHOW_PLAYGROUND + "\n" + OPEN_PAGE : SHOW_PLAYGROUND);
             }
             // Before the page is shown: the first answer waits for it, and another core may be idle.
             inBackground(() -> makeReady(program, workbook, screen));
-            screen.show(workbook.navigator().resume().then(workbook.quizzes().reminder()));
+            Page first = workbook.navigator().resume().then(workbook.quizzes().reminder());
+            if (start.opensPage()) {
+                screen.showWithoutPager(first);
+                return InteractivePrompt.run(conversation, screen, places.typed(), OPEN_PAGE);
+            }
+            screen.show(first);
             return InteractivePrompt.run(conversation, screen, places.typed());
         }
     }
@@ -144,7 +154,8 @@ final class PromptLauncher {
         }
     }
 
-    private static int script(Program begun, Book book, Optional<ClusterSpec> playground) {
+    private static int script(Program begun, Book book, Prompt.Start start) {
+        Optional<ClusterSpec> playground = start.playground();
         PlainScreen screen = PlainScreen.ofStandardStreams();
         try (Program program = begun;
                 Workbook workbook = Workbook.inMemory(program, book, screen, SEEDS);
@@ -156,6 +167,9 @@ final class PromptLauncher {
                 workbook.navigator().open(book.syllabus().first());
             } else if (conversation.submit(SHOW_PLAYGROUND) == Turn.FAILED) {
                 return Main.TROUBLE;
+            }
+            if (start.opensPage()) {
+                conversation.submit(OPEN_PAGE);
             }
             return ScriptedRun.run(
                     conversation, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));

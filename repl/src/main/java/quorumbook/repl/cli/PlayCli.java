@@ -53,8 +53,8 @@ final class PlayCli implements Callable<Integer> {
     @Override
     public Integer call() {
         classPath.apply(spec);
-        Prompt.Start start =
-                new Prompt.Start(Quorumbook.course(spec), Optional.of(cluster()), Quorumbook.language(spec));
+        Prompt.Start start = new Prompt.Start(
+                Quorumbook.course(spec), Optional.of(cluster()), Quorumbook.language(spec), Quorumbook.opensPage(spec));
         return Quorumbook.prompt(spec).open(runtime.choice(), start);
     }
 

@@ -14,6 +14,8 @@ public interface Prompt {
      * @param course the folder of a course of one's own
      * @param playground the cluster to begin on instead of a lesson
      * @param language the value of {@code --lang}
+     * @param opensPage whether it begins with {@code /web}
      */
-    record Start(Optional<Path> course, Optional<ClusterSpec> playground, Optional<String> language) {}
+    record Start(
+            Optional<Path> course, Optional<ClusterSpec> playground, Optional<String> language, boolean opensPage) {}
 }

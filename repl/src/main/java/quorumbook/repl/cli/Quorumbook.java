@@ -83,6 +83,13 @@ public final class Quorumbook implements Callable<Integer> {
             description = "The language of what learners read: en or zh. Default: QUORUMBOOK_LANG.")
     private Optional<String> language = Optional.empty();
 
+    @Option(names = "--web", description = "Also open the workbook in the browser, with the lesson beside an editor.")
+    private boolean web;
+
+    static boolean opensPage(CommandLine.Model.CommandSpec spec) {
+        return ((Quorumbook) spec.root().userObject()).web;
+    }
+
     static Optional<String> language(CommandLine.Model.CommandSpec spec) {
         return ((Quorumbook) spec.root().userObject()).language;
     }
@@ -157,6 +164,6 @@ public final class Quorumbook implements Callable<Integer> {
     @Override
     public Integer call() {
         classPath.apply(ownSpec);
-        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty(), language));
+        return prompt.open(runtime.choice(), new Prompt.Start(course, Optional.empty(), language, web));
     }
 }

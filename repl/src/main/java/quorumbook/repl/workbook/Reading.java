@@ -166,10 +166,6 @@ public final class Reading {
         return steps.size();
     }
 
-    public Page pageWithoutTitle() {
-        return page("", blocksOfStep(lesson()), 0);
-    }
-
     private List<Block> blocksOfStep(Lesson lesson) {
         return steps.isEmpty() ? List.of() : Step.of(lesson).get(step).blocks();
     }

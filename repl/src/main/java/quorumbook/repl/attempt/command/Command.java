@@ -43,7 +43,7 @@ public enum Command {
             "show what happened in this attempt",
             Group.SERVERS,
             Scope.PROMPT),
-    WEB("/web [--no-open | stop]", "watch your cluster live in the browser", Group.SERVERS, Scope.PROMPT),
+    WEB("/web [--no-open | stop]", "work on the lesson in the browser", Group.SERVERS, Scope.PROMPT),
     AWAIT("/await", "wait until the running servers have settled", Group.SERVERS, Scope.EVERYWHERE, Kind.SAVED),
     START("/start NODE…", "start servers", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),
     STOP("/stop NODE…", "shut servers down cleanly (SIGTERM)", Group.SERVERS, Scope.EVERYWHERE, Kind.SERVER_CONTROL),

@@ -129,6 +129,10 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         return Objects.requireNonNull(handlers.get(command));
     }
 
+    WebCommand web() {
+        return web;
+    }
+
     /** Present while the live page is open. */
     Optional<RemoteCommands> clicks() {
         return web.isOpen() ? Optional.of(clicks) : Optional.empty();

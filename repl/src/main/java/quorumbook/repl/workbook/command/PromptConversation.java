@@ -128,7 +128,11 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
         OpenLesson lesson = workbook.lesson();
         AttemptSession session = workbook.session();
-        Turn turn = run.apply(Translator.current().isEnglish() ? text : PredictCommand.inEnglish(session, text));
+        Turn turn = commands.web()
+                .around(
+                        text,
+                        () -> run.apply(
+                                Translator.current().isEnglish() ? text : PredictCommand.inEnglish(session, text)));
         // An example that never reached its servers is offered again.
         boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
         if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
@@ -10,7 +11,6 @@ import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.workbook.Workbook;
-import quorumbook.repl.workbook.web.BrowserLauncher;
 import quorumbook.repl.workbook.web.LivePage;
 
 /** Starts and stops the live page. */
@@ -19,7 +19,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     private static final String STOP = "stop";
 
     private final RemoteCommands clicks;
-    private Optional<LivePage> page = Optional.empty();
+    private volatile Optional<LivePage> page = Optional.empty();
 
     WebCommand(RemoteCommands clicks) {
         this.clicks = clicks;
@@ -27,6 +27,16 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
 
     boolean isOpen() {
         return page.isPresent();
+    }
+
+    /** Runs a text that was entered. No click comes between its inputs, and the page gets its output. */
+    <T> T around(String text, Supplier<T> run) {
+        clicks.inputStarted(text.strip());
+        try {
+            return page.isPresent() ? page.get().recording(text, run) : run.get();
+        } finally {
+            clicks.inputEnded();
+        }
     }
 
     @Override
@@ -50,17 +60,17 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
             workbook.screen().busy("starting the page");
             page = Optional.of(LivePage.start(workbook, clicks));
         }
-        boolean opening = words.isEmpty()
-                && workbook.screen().isAttended()
-                && BrowserLauncher.open(page.get().singleUseAddress());
-        Span ofCluster =
-                Span.plain(opening ? "Opening your cluster in the browser:" : "Open your cluster in a browser:");
+        boolean opening =
+                words.isEmpty() && workbook.screen().isAttended() && page.get().openInBrowser();
+        Span ofWorkbook =
+                Span.plain(opening ? "Opening the workbook in the browser:" : "Open the workbook in a browser:");
         Span ofFailure = Span.plain(
                 opening ? "Opening the failing case in the browser:" : "Open the failing case in a browser:");
         return Reply.done(Page.writing()
-                .line(showsFailure ? ofFailure : ofCluster)
+                .line(showsFailure ? ofFailure : ofWorkbook)
                 .verbatim(Tone.CODE, page.get().address().toString())
                 .line(Span.faint("The address works on this machine only, until /web stop or /exit."))
+                .line(Span.faint("Keep it to yourself: whoever opens it can run code as you."))
                 .done());
     }
 

@@ -1,32 +1,78 @@
 package quorumbook.repl.workbook.web;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
+import quorumbook.repl.input.ShellWords;
+import quorumbook.repl.net.http.Templates;
 
-/** Opens an address in the user's browser, without waiting for it. */
+/**
+ * Opens an address in the user's browser, without waiting for it. Other users can read a command line, so the browser gets the name
+ * of a file that only this user can read, and the file redirects to the address.
+ */
 public final class BrowserLauncher {
-    private BrowserLauncher() {}
+    private static final String WSL = "WSL_DISTRO_NAME";
 
-    /** Whether there is a desktop on which {@link #open} can try. */
-    public static boolean hasDesktop() {
-        return command(System.getProperty("os.name"), System.getenv(), URI.create("about:blank"))
-                .isPresent();
+    private final String system;
+    private final Map<String, String> environment;
+    private Optional<Path> redirect = Optional.empty();
+
+    BrowserLauncher() {
+        this(System.getProperty("os.name"), System.getenv());
     }
 
-    /** Returns false if there is no desktop, or no program to open addresses with. */
-    public static boolean open(URI address) {
-        Optional<List<String>> command = command(System.getProperty("os.name"), System.getenv(), address);
-        if (command.isEmpty()) {
-            return false;
+    BrowserLauncher(String system, Map<String, String> environment) {
+        this.system = system;
+        this.environment = environment;
+    }
+
+    /** Whether there is a program that {@link #open} can try. */
+    public static boolean hasDesktop() {
+        return !new BrowserLauncher().programs().isEmpty();
+    }
+
+    /** Returns false if no program could be started. */
+    synchronized boolean open(URI address) {
+        deleteRedirect();
+        try {
+            // On POSIX systems a temporary file is created with mode 0600.
+            Path file = Files.createTempFile(folder(), "quorumbook-open-", ".html");
+            file.toFile().deleteOnExit();
+            redirect = Optional.of(file);
+            Files.writeString(file, Templates.render("web/redirect.jte", address.toString()));
+            if (commands(file).stream().anyMatch(BrowserLauncher::start)) {
+                return true;
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(BrowserLauncher.class).warn("The file for the browser was not written.", e);
         }
+        deleteRedirect();
+        return false;
+    }
+
+    synchronized void deleteRedirect() {
+        redirect = redirect.filter(file -> !file.toFile().delete());
+    }
+
+    /** A browser from Snap, as on Ubuntu, has its own /tmp and cannot read hidden folders. */
+    private Path folder() {
+        Path home = Path.of(environment.getOrDefault("HOME", ""));
+        return system.equals("Linux") && home.isAbsolute() && Files.isWritable(home)
+                ? home
+                : Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    private static boolean start(List<String> command) {
         try {
             // The browser belongs to the user, so it is not ended with the workbook.
-            new ProcessBuilder(command.get())
+            new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()
@@ -34,23 +80,61 @@ public final class BrowserLauncher {
                     .close();
             return true;
         } catch (IOException e) {
-            LoggerFactory.getLogger(BrowserLauncher.class).debug("no browser could be opened", e);
+            LoggerFactory.getLogger(BrowserLauncher.class).debug("A browser could not be started.", e);
             return false;
         }
     }
 
-    static Optional<List<String>> command(String system, Map<String, String> environment, URI address) {
+    /** The command lines that open the file, in the order in which they are tried. */
+    List<List<String>> commands(Path file) {
+        return programs().stream()
+                .map(words -> {
+                    String target = isSet(WSL) && words.get(0).endsWith(".exe")
+                            ? "\\\\wsl$\\" + environment.get(WSL)
+                                    + file.toString().replace('/', '\\')
+                            : file.toUri().toString();
+                    return words.stream().anyMatch(word -> word.contains("%s"))
+                            ? words.stream()
+                                    .map(word -> word.replace("%s", target))
+                                    .toList()
+                            : Stream.concat(words.stream(), Stream.of(target)).toList();
+                })
+                .toList();
+    }
+
+    private List<List<String>> programs() {
+        Stream<String> chosen =
+                Stream.of(environment.getOrDefault("BROWSER", "").split(File.pathSeparator));
+        return Stream.concat(chosen, defaults())
+                .map(BrowserLauncher::words)
+                .filter(words -> !words.isEmpty())
+                .toList();
+    }
+
+    /** The path of a program may have spaces and no quotes, as "Program Files" often has. */
+    private static List<String> words(String command) {
+        try {
+            return new File(command).isFile() ? List.of(command) : ShellWords.of(command);
+        } catch (IllegalArgumentException unbalancedQuotes) {
+            return List.of(command);
+        }
+    }
+
+    private Stream<String> defaults() {
         if (system.startsWith("Windows")) {
-            return Optional.of(List.of("rundll32", "url.dll,FileProtocolHandler", address.toString()));
+            return Stream.of("rundll32 url.dll,FileProtocolHandler");
         }
         if (system.startsWith("Mac")) {
-            return environment.containsKey("SSH_CONNECTION")
-                    ? Optional.empty()
-                    : Optional.of(List.of("open", address.toString()));
+            return isSet("SSH_CONNECTION") ? Stream.empty() : Stream.of("open");
+        }
+        if (isSet(WSL)) {
+            return Stream.of("explorer.exe", "/mnt/c/Windows/explorer.exe", "wslview");
         }
         // Without a display xdg-open starts a text browser, which would compete for the terminal.
-        boolean hasDisplay = Stream.of("DISPLAY", "WAYLAND_DISPLAY")
-                .anyMatch(name -> !environment.getOrDefault(name, "").isEmpty());
-        return hasDisplay ? Optional.of(List.of("xdg-open", address.toString())) : Optional.empty();
+        return isSet("DISPLAY") || isSet("WAYLAND_DISPLAY") ? Stream.of("xdg-open") : Stream.empty();
+    }
+
+    private boolean isSet(String variable) {
+        return !environment.getOrDefault(variable, "").isEmpty();
     }
 }

@@ -1,7 +1,6 @@
 package quorumbook.repl.workbook.web;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Image;
@@ -9,16 +8,16 @@ import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
+import quorumbook.lessons.Block;
 import quorumbook.repl.net.http.Templates;
-import quorumbook.repl.page.Page;
-import quorumbook.repl.page.Part;
 import quorumbook.repl.page.figure.FigureView;
+import quorumbook.repl.page.look.Lexer;
 
 /** Renders a lesson's Markdown and figures. HTML in them stays text, and an image becomes a link, so the page fetches nothing. */
 final class LessonHtml {
-    private final Parser parser =
+    private static final Parser PARSER =
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
-    private final HtmlRenderer renderer = HtmlRenderer.builder()
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
             .extensions(List.of(TablesExtension.create()))
             .escapeHtml(true)
             .sanitizeUrls(true)
@@ -31,30 +30,39 @@ final class LessonHtml {
             })
             .build();
 
-    private Page lastPage = Page.empty();
-    private String lastHtml = "";
+    private List<Block> lastBlocks = List.of();
+    private List<String> lastHtml = List.of();
 
-    synchronized String of(Page page) {
-        if (!page.equals(lastPage)) {
-            lastHtml = page.parts().stream().map(this::of).collect(Collectors.joining());
-            lastPage = page;
+    /** The HTML of each block. The page is rendered many times a second, and its blocks rarely change. */
+    synchronized List<String> of(List<Block> blocks) {
+        if (!blocks.equals(lastBlocks)) {
+            lastHtml = blocks.stream().map(LessonHtml::of).toList();
+            lastBlocks = blocks;
         }
         return lastHtml;
     }
 
-    private String of(Part part) {
-        if (part instanceof Part.Drawing drawing) {
+    static String of(Block block) {
+        if (block instanceof Block.Figure drawing) {
             FigureView view =
                     FigureView.of(drawing.figure(), caption -> of(caption).replaceAll("</?p>", ""));
             return Templates.render("figure/view.jte", view);
         }
-        return part instanceof Part.Markdown markdown ? of(markdown.source()) : "";
+        if (block instanceof Block.Run run) {
+            Lexer lexer = run.language() == Block.Language.JAVA ? Lexer.JAVA : Lexer.COMMAND;
+            return Templates.render("web/runs.jte", lexer.runs(run.source().strip()))
+                    .strip();
+        }
+        if (block instanceof Block.Predict predict) {
+            return of(predict.question());
+        }
+        return block instanceof Block.Prose prose ? of(prose.markdown()) : "";
     }
 
-    String of(String markdown) {
-        Node document = parser.parse(markdown);
+    static String of(String markdown) {
+        Node document = PARSER.parse(markdown);
         document.accept(new ImagesToLinks());
-        return renderer.render(document);
+        return RENDERER.render(document);
     }
 
     private static final class ImagesToLinks extends AbstractVisitor {

@@ -6,10 +6,10 @@ import io.javalin.http.HttpStatus;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.net.http.Assets;
 import quorumbook.repl.net.http.PageGuard;
@@ -29,7 +29,9 @@ public final class LivePage implements AutoCloseable {
 
     private final PageGuard guard = new PageGuard(Secrets.create());
     private final PageUpdates updates = new PageUpdates(UPDATE_GAP);
-    private final Set<String> tickets = ConcurrentHashMap.newKeySet();
+    private final String identity = Secrets.create();
+    private final BrowserLauncher browser = new BrowserLauncher();
+    private final Outputs outputs;
     private final LessonHtml lessonHtml = new LessonHtml();
     private final WorkbookMonitor monitor;
     private final Clicks clicks;
@@ -37,7 +39,8 @@ public final class LivePage implements AutoCloseable {
 
     private LivePage(Workbook workbook, RemoteCommands commands) {
         monitor = new WorkbookMonitor(workbook, updates::signal);
-        clicks = new Clicks(monitor, commands);
+        outputs = new Outputs(workbook);
+        clicks = new Clicks(monitor, commands, outputs);
         server = WebServer.start(this::addRoutes);
     }
 
@@ -48,6 +51,7 @@ public final class LivePage implements AutoCloseable {
         LivePage page = new LivePage(workbook, commands);
         try {
             page.monitor.start();
+            workbook.screen().setListener(Optional.of(page.outputs));
             return page;
         } catch (InterruptedException | RuntimeException e) {
             page.close();
@@ -59,18 +63,27 @@ public final class LivePage implements AutoCloseable {
         return guard.address(server);
     }
 
-    /** Redirects to the page once. It is for a browser's command line, which other users of the machine can read. */
-    public URI singleUseAddress() {
-        String secret = Secrets.create();
-        tickets.clear();
-        tickets.add(secret);
-        return address().resolve("/open/" + secret);
+    /** Returns false if no browser could be started. */
+    public boolean openInBrowser() {
+        return browser.open(address());
+    }
+
+    /** Runs what was entered at the prompt, and keeps its output if the page has a place for it. */
+    public <T> T recording(String input, Supplier<T> run) {
+        outputs.inputStarted(input.strip());
+        try {
+            return run.get();
+        } finally {
+            outputs.inputEnded();
+            updates.signal();
+        }
     }
 
     private void addRoutes(JavalinConfig config) {
-        config.routes.before("/open/{ticket}", this::redeemTicket);
         guard.install(config);
-        Assets.serve(config, guard, LivePage.class, "web.css", "web.js");
+        Assets.serve(config, guard, LivePage.class, "web.css", "web.js", "workbook.css", "workbook.js", "page.js");
+        Assets.serve(config, guard, LivePage.class, "editor.css", "editor.js", "program.js", "java.js");
+        String importMap = Assets.serveModules(config, guard);
         Assets.serve(config, guard, Timeline.class, "picture.css");
         Assets.serve(config, guard, FailurePage.class, "failure.css", "failure.js");
         Assets.serve(config, guard, FigureView.class, "figure.css", "figure.js");
@@ -79,30 +92,38 @@ public final class LivePage implements AutoCloseable {
             request.header("Content-Disposition", "attachment");
             sendFailure(request, FailurePage::document);
         });
-        config.routes.get(guard.path(""), request -> request.html(Templates.render("web/page.jte", view())));
+        config.routes.get(guard.path(""), request -> {
+            browser.deleteRedirect();
+            request.html(Templates.render(
+                    "web/page.jte", new PageView.Document(view(), PageGuard.nonce(request), importMap)));
+        });
         config.routes.sse(
                 guard.path("events"), client -> updates.stream(client, () -> Templates.render("web/live.jte", view())));
         config.routes.get(guard.path("frame"), this::sendFrame);
-        config.routes.post(guard.path("action"), request -> {
-            Clicks.Result result =
-                    clicks.run(request.formParam("attempt"), request.formParam("verb"), request.formParam("server"));
-            request.status(result.status())
-                    .contentType("text/plain; charset=utf-8")
-                    .result(Translator.current().text(result.message()));
-        });
+        config.routes.post(
+                guard.path("action"),
+                request -> reply(
+                        request,
+                        clicks.run(
+                                request.formParam("attempt"), request.formParam("verb"), request.formParam("server"))));
+        config.routes.post(
+                guard.path("button"),
+                request -> reply(
+                        request,
+                        clicks.press(
+                                request.formParam("place"),
+                                Objects.requireNonNullElse(request.formParam("button"), ""),
+                                Objects.requireNonNullElse(request.formParam("answer"), ""))));
     }
 
-    private void redeemTicket(Context request) {
-        String given = request.pathParam("ticket");
-        if (tickets.stream().anyMatch(ticket -> Secrets.matches(ticket, given)) && tickets.remove(given)) {
-            request.status(HttpStatus.FOUND)
-                    .header("Location", address().toString())
-                    .skipRemainingHandlers();
-        }
+    private static void reply(Context request, Clicks.Result result) {
+        request.status(result.status())
+                .contentType("text/plain; charset=utf-8")
+                .result(Translator.current().text(result.message()));
     }
 
     private PageView view() {
-        return PageView.of(monitor, clicks.obstacle(), lessonHtml);
+        return PageView.of(identity, clicks, lessonHtml);
     }
 
     private void sendFailure(Context request, Function<FailurePage, String> html) {
@@ -132,6 +153,8 @@ public final class LivePage implements AutoCloseable {
 
     @Override
     public void close() {
+        monitor.workbook().screen().setListener(Optional.empty());
+        browser.deleteRedirect();
         updates.close();
         try {
             monitor.close();

@@ -5,14 +5,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.page.Page;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
 
 /**
  * What the templates need for the live page.
  *
- * @param lessonHtml already escaped; empty in the playground
+ * @param identity a secret that the page never sends, by which it tells this server from a later one on the same port
+ * @param view the arrangement that suits this step: "lesson", "code" or "cluster"
+ * @param program the id of the programming exercise; empty in other lessons
+ * @param check empty in a lesson without an exercise
+ * @param phase what the running command is doing
+ * @param question what a command from the page is asking
  * @param failure the id of the failing case that the page can show; empty if there is none
  * @param obstacle why clicks are off; empty if they work
  * @param attempt the id that a click sends back; 0 without servers
@@ -20,11 +24,17 @@ import quorumbook.repl.workbook.Workbook;
  * @param placeholder what is shown if there is no stage
  */
 public record PageView(
+        String identity,
         String lessonId,
         String title,
-        String lessonHtml,
-        boolean hasExercise,
-        Optional<CheckView> check,
+        String view,
+        String program,
+        boolean hasServers,
+        boolean isAtTask,
+        LessonView lesson,
+        Optional<CheckPanel> check,
+        String phase,
+        Optional<String> question,
         String failure,
         String obstacle,
         long attempt,
@@ -32,7 +42,12 @@ public record PageView(
         Optional<StageView> stage,
         String placeholder) {
 
-    static PageView of(WorkbookMonitor monitor, Optional<String> obstacle, LessonHtml html) {
+    /** The whole page, with what only its head needs. */
+    public record Document(PageView page, String nonce, String importMap) {}
+
+    static PageView of(String identity, Clicks clicks, LessonHtml html) {
+        WorkbookMonitor monitor = clicks.monitor();
+        Outputs outputs = clicks.outputs();
         Workbook workbook = monitor.workbook();
         Optional<AttemptMonitor> attempt = monitor.attempt();
         List<Frame> frames = attempt.map(each -> each.recording().frames()).orElse(List.of());
@@ -41,21 +56,22 @@ public record PageView(
         AttemptSession session = workbook.session();
         boolean inPlayground = workbook.playground().isPresent();
         Optional<LastFailure.Shown> failure = monitor.failure();
-        // The page's header has the title.
-        Page text = inPlayground ? Page.empty() : lesson.reading().pageWithoutTitle();
+        boolean hasProgram = false;
+        boolean isAtTask = lesson.reading().isAtTask();
         return new PageView(
+                identity,
                 workbook.location().toString(),
                 inPlayground ? Texts.of("Playground") : lesson.content().title(),
-                html.of(text),
-                session.hasExercise(),
-                session.latestReport()
-                        .map(report -> CheckView.of(
-                                report,
-                                frames,
-                                monitor.lastCheckEnd(),
-                                failure.map(shown -> shown.page().check().headline()))),
+                inPlayground ? "cluster" : hasProgram && isAtTask ? "code" : "lesson",
+                hasProgram ? lesson.id().toString() : "",
+                session.hasLab(),
+                isAtTask,
+                LessonView.of(workbook, outputs, html),
+                session.hasExercise() ? Optional.of(CheckPanel.of(monitor, outputs, frames)) : Optional.empty(),
+                outputs.phase(),
+                clicks.commands().question().filter(any -> clicks.commands().isRemote()),
                 failure.map(shown -> Long.toString(shown.id())).orElse(""),
-                obstacle.orElse(""),
+                clicks.obstacle().orElse(""),
                 attempt.map(AttemptMonitor::id).orElse(0L),
                 frames.stream().map(frame -> Long.toString(frame.id())).collect(Collectors.joining(",")),
                 attempt.flatMap(each -> StageView.current(each, mode)),

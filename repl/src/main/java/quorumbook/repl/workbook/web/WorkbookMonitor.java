@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.Attempt;
@@ -31,6 +32,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private final LastFailure lastFailure = new LastFailure();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
+    private final List<String> passedClaims = new CopyOnWriteArrayList<>();
     private volatile Optional<AttemptMonitor> current = Optional.empty();
     private volatile Optional<Instant> lastCheckEnd = Optional.empty();
     /** Kept during a visit to the playground or another lesson. */
@@ -77,6 +79,11 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
 
     boolean isChecking() {
         return gate.isClosed();
+    }
+
+    /** Those of the check that is running. */
+    List<String> passedClaims() {
+        return passedClaims.stream().distinct().toList();
     }
 
     /** When the last check ended, if the page was open then. */
@@ -173,8 +180,13 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         });
     }
 
+    public void claimPassed(String claim) {
+        passedClaims.add(claim);
+    }
+
     @Override
     public void afterCheck() {
+        passedClaims.clear();
         Instant now = Instant.now();
         lastCheckEnd = Optional.of(now);
         current.ifPresent(monitor -> monitor.recording().note(now, Caption.Kind.CHECK, "The check ended"));

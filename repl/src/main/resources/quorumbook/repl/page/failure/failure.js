@@ -41,6 +41,7 @@ function show(view, wanted) {
   view.querySelector('output').value = view.dataset.textStep.replace('{0}', at + 1).replace('{1}', steps.length);
   all(view, '[data-by]').forEach(button => button.ariaDisabled = at === (button.dataset.by < 0 ? 0 : steps.length - 1));
   [steps[at], view.querySelector('.source .last'), view.querySelector('.data .changed, .data .removed')].forEach(reveal);
+  view.dispatchEvent(new Event('step-shown', { bubbles: true }));
 }
 
 /** The page around the view may choose another first step. */
@@ -73,7 +74,7 @@ document.addEventListener('input', ({ target }) => {
 document.addEventListener('keydown', event => {
   const view = event.target.closest('.failure') ?? all(document, '.failure').find(each => each.offsetParent);
   const by = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[event.key];
-  const isTyping = event.target.matches('input:not([type="range"]), textarea');
+  const isTyping = event.target.matches('input:not([type="range"]), textarea, [contenteditable]');
   if (view?.offsetParent && by && !isTyping && !event.altKey && !event.ctrlKey && !event.metaKey) {
     event.preventDefault();
     show(view, current(view) + by);

@@ -1,6 +1,8 @@
 // Applies the server's HTML to the page, and handles freezing, stepping and clicks. All drawing is in the templates.
+// The web site uses it too, as a classic script, so it talks to workbook.js by events.
 
 const MESSAGE_MILLIS = 5000;
+const HIDDEN_MILLIS = 3000;
 const byId = id => document.getElementById(id);
 const texts = byId('message').dataset;
 /** A recorded run has all its frames in the page, and no workbook behind it. */
@@ -13,8 +15,6 @@ let connected = Boolean(recorded);
 /** Counts changes of what is shown, so that a slow response cannot replace a later one. */
 let request = 0;
 let messageTimer;
-/** The id of the failing case that is shown or being loaded; empty if there is none. */
-let failure = '';
 
 const frames = () => byId('heading').dataset.frames.split(',').filter(Boolean).map(Number);
 
@@ -89,7 +89,7 @@ function goLive() {
 
 /** Shows a past frame, or without an id the state of this moment. */
 async function freeze(id) {
-  if (frames().length === 0) return;
+  if (frames().length === 0 || !connected) return;
   const ours = ++request;
   frozenAt = id ?? frames().at(-1);
   try {
@@ -120,20 +120,6 @@ function step(direction) {
 
 const toggleFreeze = () => frozenAt === null ? freeze() : goLive();
 
-/** A new failing case becomes the main view. failure.js steps through it. */
-async function updateFailure() {
-  const id = byId('heading').dataset.failure;
-  if (id === failure) return;
-  failure = id;
-  const html = id && await fetch('failure').then(response => response.ok ? response.text() : '', () => '');
-  if (id !== failure) return;
-  byId('failure').replaceChildren(parse(html));
-  document.body.dataset.view = html ? 'failure' : 'cluster';
-  if (html) byId('failure').firstElementChild.dispatchEvent(new Event('failure-added', { bubbles: true }));
-  // The next update tries again.
-  else failure = '';
-}
-
 function closeMenu(server) {
   server.open = false;
   server.querySelector('summary').focus();
@@ -141,6 +127,7 @@ function closeMenu(server) {
 
 async function act(button) {
   const server = button.closest('.server');
+  if (!connected) return say(texts.textSilent);
   if (frozenAt !== null) return say(texts.textPast);
   if (button.ariaDisabled === 'true') return say(texts.textInapplicable.replace('{0}', server.id));
   closeMenu(server);
@@ -157,11 +144,10 @@ document.addEventListener('click', ({ target }) => {
   const button = target.closest('button');
   if (button?.dataset.verb) act(button);
   else if (button?.dataset.frame) freeze(Number(button.dataset.frame));
-  else if (button?.dataset.view) document.body.dataset.view = button.dataset.view;
 });
 
 document.addEventListener('keydown', event => {
-  if (event.altKey || event.ctrlKey || event.metaKey || document.body.dataset.view === 'failure') return;
+  if (event.altKey || event.ctrlKey || event.metaKey || !byId('stage').offsetParent || event.target.closest('form')) return;
   const menu = document.querySelector('.server[open]');
   const moveInMenu = by => {
     const buttons = [...menu.querySelectorAll('button[aria-disabled="false"]')];
@@ -194,38 +180,44 @@ byId('position').addEventListener('input', ({ target }) => freeze(frames()[targe
 
 function onUpdate({ data }) {
   const page = parse(data);
-  const lessonText = () => byId('lesson').querySelector('.prose');
-  const attempt = byId('heading').dataset.attempt;
-  const text = lessonText().textContent;
+  const { attempt, identity } = byId('heading').dataset;
+  // Once the workbook has ended, any user of the machine can listen on its port.
+  if (page.getElementById('heading')?.dataset.identity !== identity) return events.close();
   connected = true;
   liveStage = page.getElementById('stage');
-  patch(byId('heading'), page.getElementById('heading'));
-  patch(byId('side'), page.getElementById('side'));
-  if (lessonText().textContent !== text) lessonText().scrollTop = 0;
-  // The footer and this script's texts come with the whole page only.
-  if (byId('heading').dataset.language !== document.documentElement.lang) location.reload();
-  updateFailure();
+  for (const id of ['heading', 'lesson', 'check']) patch(byId(id), page.getElementById(id));
   if (frozenAt === null || attempt !== byId('heading').dataset.attempt) goLive();
   else updateControls();
+  document.dispatchEvent(new Event('page-updated'));
 }
 
 let events = null;
+let hiddenTimer;
+function disconnected() {
+  connected = false;
+  updateControls();
+}
+
 function connect() {
-  events?.close();
-  // A browser allows six connections to a server, so hidden tabs must not hold one each.
-  if (document.hidden) return;
-  events = new EventSource('events');
-  events.addEventListener('update', onUpdate);
-  events.addEventListener('error', () => {
-    connected = false;
-    updateControls();
-  });
+  clearTimeout(hiddenTimer);
+  if (document.hidden) {
+    // A browser allows six connections to a server, so hidden tabs must not hold one each. The last keys are saved first.
+    hiddenTimer = setTimeout(() => {
+      events?.close();
+      disconnected();
+    }, HIDDEN_MILLIS);
+  } else if (!events || events.readyState === EventSource.CLOSED) {
+    events = new EventSource('events');
+    events.addEventListener('update', onUpdate);
+    events.addEventListener('error', disconnected);
+  }
 }
 
 if (recorded) {
   frozenAt = Number(byId('stage').dataset.shown);
   updateControls();
 } else {
+  document.addEventListener('say', ({ detail }) => say(detail));
   document.addEventListener('visibilitychange', connect);
   connect();
 }

@@ -109,7 +109,7 @@ class WebPromptIT {
                 .noneMatch(line -> line.matches(".*\\] (io\\.javalin|org\\.eclipse\\.jetty|gg\\.jte|kotlin)\\..*"));
         assertThat(halves[1].lines())
                 .anyMatch(line -> line.contains("] io.javalin.Javalin "))
-                .anyMatch(line -> line.contains("Open your cluster in a browser"));
+                .anyMatch(line -> line.contains("Open the workbook in a browser"));
         assertThat(process.exitValue()).isZero();
     }
 }

@@ -2,19 +2,16 @@ package quorumbook.repl.workbook.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
+import quorumbook.lessons.Block;
 import quorumbook.lessons.figure.Figure;
 import quorumbook.lessons.figure.FigureParser;
-import quorumbook.repl.page.Page;
-import quorumbook.repl.page.Part;
 
 class LessonHtmlTest {
     @Test
     void markdownIsRenderedButHtmlScriptsAndImagesAreNot() {
-        String html = new LessonHtml()
-                .of(
-                        "**bold** <b onclick=x>raw</b> [link](javascript:x) ![plan](https://example.org/plan.png)\n\n<script>x</script>");
+        String html = LessonHtml.of(
+                "**bold** <b onclick=x>raw</b> [link](javascript:x) ![plan](https://example.org/plan.png)\n\n<script>x</script>");
 
         assertThat(html)
                 .contains("<strong>bold</strong>", "&lt;b onclick", "&lt;script&gt;", ">plan</a>")
@@ -33,7 +30,7 @@ class LessonHtmlTest {
                            b [<s>down]
                         """).figure().orElseThrow();
 
-        String html = new LessonHtml().of(new Page(List.of(new Part.Drawing(figure))));
+        String html = LessonHtml.of(new Block.Figure(figure, 1));
 
         assertThat(html)
                 .containsSubsequence("<strong>first</strong>", "&lt;u&gt;a sends a message to b", "Second.")

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.URI;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Typed;
-import quorumbook.repl.page.RemoteCommands;
 
 /** The page's HTTP interface, on one ZooKeeper server. */
 class LivePageIT extends WorkbookWithPage {
@@ -102,17 +100,5 @@ class LivePageIT extends WorkbookWithPage {
 
         dialogue.close();
         assertThatIOException().isThrownBy(() -> get(address));
-    }
-
-    @Test
-    void theAddressForTheBrowsersCommandLineWorksOnce() throws Exception {
-        try (LivePage page = LivePage.start(workbook, new RemoteCommands())) {
-            URI once = page.singleUseAddress();
-
-            assertThat(get(once.resolve("wrong")).statusCode()).isEqualTo(403);
-            assertThat(get(once).headers().firstValue("Location"))
-                    .contains(page.address().toString());
-            assertThat(get(once).statusCode()).isEqualTo(403);
-        }
     }
 }

@@ -1,0 +1,44 @@
+@import quorumbook.labs.text.Texts
+@import quorumbook.repl.workbook.web.CheckPanel
+@import quorumbook.repl.workbook.web.LessonView
+@param quorumbook.repl.workbook.web.PageView page
+!{LessonView lesson = page.lesson();}
+<section id="lesson" class="panel" aria-label="${Texts.of("Lesson")}" hidden="${page.view().equals("cluster")}">
+    <%-- A new id gives a new element, which begins at its top and has empty fields. --%>
+    <div id="${lesson.place()}" class="content" tabindex="0" role="group" aria-label="${Texts.of("Lesson text")}">
+        @for(LessonView.Item item : lesson.items())
+            @if(item.isExample() || item.field().isPresent())
+                <div id="block-${item.slot()}" class="${item.isExample() ? "example" : "prediction"}">
+                    @if(item.isExample())
+                        <pre><code>$unsafe{item.html()}</code></pre>
+                        <button type="button" class="button" data-button="${item.isRunning() ? "stop" : item.slot()}">${item.isRunning() ? Texts.of("■ Stop") : Texts.of("▶ Run")}</button>
+                    @else
+                        @template.web.prediction(item, item.field().get())
+                    @endif
+                    <div id="output-${item.slot()}" class="output" role="log">
+                        @template.web.output(item.output().orElse(java.util.List.of()))
+                        @if(item.isRunning())
+                            @template.web.running(page)
+                        @elseif(item.output().filter(lines -> lines.isEmpty()).isPresent())
+                            <p class="note">${Texts.of("Done. It printed nothing.")}</p>
+                        @endif
+                    </div>
+                </div>
+            @else
+                <div class="prose">$unsafe{item.html()}</div>
+            @endif
+        @endfor
+        <div id="hints" class="output" role="log">@template.web.output(lesson.hints())</div>
+    </div>
+    <div id="notice" class="output" role="status">
+        @template.web.output(lesson.notice())
+        @if(lesson.isMoving() && page.question().isPresent())
+            @template.web.running(page)
+        @endif
+    </div>
+    <div id="steps" class="toolbar">
+        <button type="button" class="button" data-button="back">${Texts.of("← Back")}</button>
+        <small>${Texts.of("Part {0} of {1}", lesson.step(), lesson.steps())}</small>
+        <button type="button" class="${!page.isAtTask() || page.check().filter(CheckPanel::isSolved).isPresent() ? "button primary" : "button"}" data-button="next">${Texts.of("Next →")}</button>
+    </div>
+</section>

@@ -1,0 +1,109 @@
+// @ts-check
+// Sets up CodeMirror, and marks in it the line of the failing case's current step.
+
+import { acceptCompletion, closeBrackets, closeBracketsKeymap, startCompletion } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
+import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import { EditorState, StateEffect, StateField } from '@codemirror/state';
+import { Decoration, EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
+import { classHighlighter } from '@lezer/highlight';
+import { javaSupport } from './java.js';
+import { byId } from './page.js';
+
+const DAY_MILLIS = 86_400_000;
+const nonce = EditorView.cspNonce.of(byId('modules').nonce ?? '');
+export const editor = new EditorView({ parent: byId('editor'), extensions: [nonce, EditorView.editable.of(false)] });
+
+/** @type {import('@codemirror/state').StateEffectType<import('@codemirror/view').DecorationSet>} */
+const setMarks = StateEffect.define();
+const marks = StateField.define({
+  create: () => Decoration.none,
+  update: (old, change) => change.effects.find(effect => effect.is(setMarks))?.value ?? old.map(change.changes),
+  provide: field => EditorView.decorations.from(field),
+});
+
+let edited = () => {};
+
+/** @param {() => void} listener */
+export function onEdit(listener) {
+  edited = listener;
+}
+
+/** As at the prompt, Tab completes a word. Chinese input methods often take Ctrl-Space. */
+function completeWord() {
+  const { empty, head } = editor.state.selection.main;
+  return acceptCompletion(editor) || (empty && /[\w.]/.test(editor.state.sliceDoc(Math.max(0, head - 1), head)) && startCompletion(editor));
+}
+
+/**
+ * Begins a new undo history, so that Undo cannot bring one exercise's text into another.
+ * @param {string} lesson
+ * @param {string} text
+ */
+export function openText(lesson, text) {
+  editor.setState(EditorState.create({
+    doc: text,
+    extensions: [
+      nonce, marks, javaSupport(lesson), history(), lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(),
+      syntaxHighlighting(classHighlighter), indentUnit.of('    '), indentOnInput(), bracketMatching(), closeBrackets(),
+      keymap.of([{ key: 'Tab', run: completeWord }, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
+      // The text is saved anyway, and the browser would offer to save the page.
+      keymap.of([{ key: 'Mod-s', run: () => true }]),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-labelledby': 'file', 'aria-describedby': 'keys' }),
+      EditorState.phrases.of({ Completions: byId('editor').dataset.textCompletions ?? '' }),
+      EditorView.updateListener.of(update => {
+        if (!update.docChanged) return;
+        edited();
+        noteEarlierText();
+      }),
+    ],
+  }));
+  // The file begins with the task as a comment, which the lesson beside it shows too.
+  const code = Math.max(0, editor.state.doc.toString().search(/^(?!\/\/|$)/m));
+  editor.dispatch({ selection: { anchor: code }, effects: EditorView.scrollIntoView(code, { y: 'start', yMargin: 80 }) });
+  markStep();
+}
+
+/** @param {string} text what another editor has saved; Undo brings back the text before it */
+export function replaceText(text) {
+  const insert = editor.state.toText(text);
+  editor.dispatch({
+    changes: { from: 0, to: editor.state.doc.length, insert },
+    selection: { anchor: Math.min(editor.state.selection.main.head, insert.length) },
+    annotations: isolateHistory.of('full'),
+  });
+  markStep();
+}
+
+/** The lines of this file in the failing case, which has the text that was checked. */
+function checkedLines() {
+  const name = [...byId('failure').querySelectorAll('.source h4')].find(each => each.textContent === byId('file').textContent);
+  return [...(name?.nextElementSibling?.children ?? [])];
+}
+
+function noteEarlierText() {
+  const checked = checkedLines().map(line => line.textContent).join('\n');
+  byId('earlier').hidden = !checked || checked.trimEnd() === editor.state.doc.toString().trimEnd();
+}
+
+/** After an edit, a line is marked only if it is unchanged, and is either in its place or the only one with its text. */
+function markStep() {
+  const { doc } = editor.state;
+  const lines = doc.toJSON();
+  const ranges = checkedLines().flatMap((line, index) => {
+    if (!line.matches('[aria-current], .last')) return [];
+    const text = line.textContent ?? '';
+    const at = lines[index] === text ? index : lines.indexOf(text) === lines.lastIndexOf(text) ? lines.indexOf(text) : -1;
+    return at < 0 ? [] : Decoration.line({ class: line.ariaCurrent ? 'step-line' : 'last-line' }).range(doc.line(at + 1).from);
+  });
+  const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { yMargin: 80 }));
+  editor.dispatch({ effects: [setMarks.of(Decoration.set(ranges, true)), ...scroll] });
+  noteEarlierText();
+}
+
+document.addEventListener('step-shown', markStep);
+
+// Tab passes through the editor, until another key or a click shows that the learner wants to work in it.
+editor.contentDOM.addEventListener('focus', ({ relatedTarget }) => relatedTarget && editor.setTabFocusMode(DAY_MILLIS));
+editor.contentDOM.addEventListener('click', () => editor.setTabFocusMode(false));
