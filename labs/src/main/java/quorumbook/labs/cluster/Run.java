@@ -8,20 +8,30 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import quorumbook.labs.io.LockFile;
+import quorumbook.labs.machine.MachineId;
 import quorumbook.labs.text.Texts;
 
 /**
  * One living workbook on this machine: an id, a folder of its own, and a lock that the kernel drops when the process
  * ends, however it ends. Everything started carries the id, so that a later run can tell what a dead one has left.
+ * The id ends in that of the machine, because the locks of a shared home folder may not reach other machines.
  */
 public final class Run implements AutoCloseable {
     /** The runs of this JVM: opening and closing the lock file of one of them would give its lock away (POSIX). */
     private static final Set<String> OURS = ConcurrentHashMap.newKeySet();
+
+    private static final int RANDOM_LENGTH = 13;
+
+    /** A machine that was renamed, or a container that was removed, never returns for its runs. */
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(7);
 
     private final Path state;
     private final String id;
@@ -36,16 +46,23 @@ public final class Run implements AutoCloseable {
     /**
      * Begins a run under the state folder, which is created if need be.
      *
-     * @throws ClusterException if the folder cannot be written
+     * @throws ClusterException if the folder cannot be written, or has no file locks
      */
     public static Run begin(Path state) {
-        String id = UUID.randomUUID().toString().substring(0, 13);
         try {
             Files.createDirectories(locks(state));
+            String id = UUID.randomUUID().toString().substring(0, RANDOM_LENGTH) + "-" + MachineId.amongUsersOf(state);
             FileChannel channel =
                     FileChannel.open(locks(state).resolve(id), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             OURS.add(id);
-            channel.lock();
+            if (!LockFile.lockIfSupported(channel)) {
+                channel.close();
+                Files.delete(locks(state).resolve(id));
+                // A broker locks its data folder too, and does not start without that.
+                throw new ClusterException(Texts.of(
+                        "Files cannot be locked in {0}, and the servers need that. Set QUORUMBOOK_STATE to a folder on a local disk, such as /var/tmp/quorumbook-$USER.",
+                        state));
+            }
             // The folder comes after the lock: whoever sees a folder without a held lock sees a dead run, always.
             Files.createDirectories(state.resolve("runs").resolve(id));
             return new Run(state, id, channel);
@@ -102,12 +119,24 @@ public final class Run implements AutoCloseable {
         synchronized (OURS) {
             try (FileChannel other = FileChannel.open(file, StandardOpenOption.READ);
                     FileLock free = other.tryLock(0, Long.MAX_VALUE, true)) {
-                return free == null;
+                return free == null || (isOfAnotherMachine(run) && wasActiveRecently(run));
             } catch (OverlappingFileLockException e) {
                 return true;
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 return Files.exists(file);
             }
+        }
+    }
+
+    /** The ids of earlier releases name no machine. */
+    private boolean isOfAnotherMachine(String run) {
+        return run.length() == id.length() && !run.endsWith(id.substring(RANDOM_LENGTH));
+    }
+
+    private boolean wasActiveRecently(String run) throws IOException {
+        long since = Instant.now().minus(ABANDONED_AFTER).toEpochMilli();
+        try (Stream<Path> files = Files.walk(folder(run))) {
+            return files.anyMatch(file -> file.toFile().lastModified() > since);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,5 +61,18 @@ class RunTest {
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("QUORUMBOOK_STATE");
+    }
+
+    @Test
+    void aRunOfAnotherMachineIsKeptWithoutALockUntilItIsAbandoned() throws IOException {
+        try (Run one = Run.begin(state)) {
+            String other = "01234567-89ab-0badcafe";
+            Files.createFile(state.resolve("locks").resolve(other));
+            Files.createDirectory(one.folder(other));
+            assertThat(one.dead()).isEmpty();
+
+            Files.setLastModifiedTime(one.folder(other), FileTime.fromMillis(0));
+            assertThat(one.dead()).containsExactly(other);
+        }
     }
 }

@@ -5,7 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.slf4j.LoggerFactory;
+import quorumbook.labs.io.LockFile;
 
 /** Lets one process at a time read and then replace the files of a folder. It locks the empty file {@code .lock} there. */
 public final class FolderLock {
@@ -25,21 +25,12 @@ public final class FolderLock {
         boolean interrupted = Thread.interrupted();
         try (FileChannel channel =
                 FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            lockIfSupported(channel);
+            LockFile.lockIfSupported(channel);
             action.run();
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
-        }
-    }
-
-    /** Closing the channel releases the lock. Some file systems, such as NFS without lockd, have no locks. */
-    private static void lockIfSupported(FileChannel channel) {
-        try {
-            channel.lock();
-        } catch (IOException e) {
-            LoggerFactory.getLogger(FolderLock.class).debug("The folder is changed without a lock.", e);
         }
     }
 }

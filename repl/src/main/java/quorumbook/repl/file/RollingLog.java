@@ -4,13 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import quorumbook.labs.io.LockFile;
 
 /**
  * A log that several processes append to. Each {@link #flush} appends one entry, which begins with the process id. A full
@@ -18,8 +16,6 @@ import java.nio.file.StandardOpenOption;
  */
 public final class RollingLog extends OutputStream {
     public static final int MAX_FILE_BYTES = 5 * 1024 * 1024;
-
-    private static final Object WITHIN_THIS_PROCESS = new Object();
 
     private final Path folder;
     private final int maxFileBytes;
@@ -73,13 +69,9 @@ public final class RollingLog extends OutputStream {
         if (hasRoomFor(needed)) {
             return;
         }
-        synchronized (WITHIN_THIS_PROCESS) {
-            try (FileChannel channel = FileChannel.open(
-                            folder.resolve("workbook.log.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock lock = channel.tryLock()) {
-                if (lock != null && !hasRoomFor(needed)) {
-                    Files.move(file(), folder.resolve("workbook.1.log"), StandardCopyOption.ATOMIC_MOVE);
-                }
+        try (LockFile lock = LockFile.tryAcquire(folder, "workbook.log.lock").orElse(null)) {
+            if (lock != null && !hasRoomFor(needed)) {
+                Files.move(file(), folder.resolve("workbook.1.log"), StandardCopyOption.ATOMIC_MOVE);
             }
         }
     }

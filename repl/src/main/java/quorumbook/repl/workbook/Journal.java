@@ -1,19 +1,17 @@
 package quorumbook.repl.workbook;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import quorumbook.repl.file.FolderLock;
 import quorumbook.repl.file.StoredFile;
 
 /**
@@ -22,9 +20,6 @@ import quorumbook.repl.file.StoredFile;
  * workbooks may write at once.
  */
 public final class Journal {
-    // A file lock is for other processes; between threads of this one it only throws.
-    private static final Object WITHIN_THIS_PROCESS = new Object();
-
     /** Behind a line that lacks its end: with more fields than a line has it is none, wherever it was torn off. */
     private static final String TORN = "\t\t\t\t\n";
 
@@ -102,22 +97,15 @@ public final class Journal {
 
     /** Appends one line and sees it on the disk. */
     public void append(Entry entry) throws IOException {
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        synchronized (WITHIN_THIS_PROCESS) {
-            write(entry);
-        }
+        // A lock on the journal itself would be released whenever a reader in this process closes it.
+        FolderLock.holding(beside("").toAbsolutePath(), () -> write(entry));
     }
 
+    /** Uses no channel, because an interrupt would close it. */
     private void write(Entry entry) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                        file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
-                FileLock lock = channel.lock()) {
-            String line = (isTorn() ? TORN : "") + entry.line();
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(line);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(false);
+        try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
+            out.write(((isTorn() ? TORN : "") + entry.line()).getBytes(StandardCharsets.UTF_8));
+            out.getFD().sync();
         }
     }
 

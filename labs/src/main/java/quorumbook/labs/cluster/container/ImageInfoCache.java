@@ -1,16 +1,13 @@
 package quorumbook.labs.cluster.container;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.io.LockFile;
 import quorumbook.labs.text.Texts;
 
 /** Caches small files about an image between runs, by the image's id. */
@@ -37,17 +34,13 @@ public record ImageInfoCache(Path folder) {
     boolean alone(String name, Runnable work) {
         try {
             Files.createDirectories(folder);
-            try (FileChannel channel = FileChannel.open(
-                            folder.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock lock = channel.tryLock()) {
+            try (LockFile lock = LockFile.tryAcquire(folder, name + ".lock").orElse(null)) {
                 if (lock == null) {
                     return false;
                 }
                 work.run();
                 return true;
             }
-        } catch (OverlappingFileLockException e) {
-            return false;
         } catch (IOException e) {
             throw new ClusterException(Texts.of("Cannot write to {0} ({1}).", folder, e.getMessage()), e);
         }

@@ -18,6 +18,7 @@ import java.util.UUID;
 import org.testcontainers.DockerClientFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
+import quorumbook.labs.io.LockFile;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -69,7 +70,7 @@ public record Labels(String home, String run) {
     private static String begin(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
-            channel.lock();
+            LockFile.lockIfSupported(channel);
             String known = new String(Channels.newInputStream(channel).readAllBytes(), UTF_8).strip();
             if (!known.isEmpty()) {
                 return known;

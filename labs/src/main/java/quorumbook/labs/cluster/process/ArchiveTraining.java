@@ -1,12 +1,8 @@
 package quorumbook.labs.cluster.process;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import quorumbook.labs.cluster.Cluster;
@@ -18,6 +14,7 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.io.LockFile;
 
 /**
  * Runs a small cluster once, at the lowest priority, so that one of its servers writes down the classes that it needed. Never
@@ -39,9 +36,7 @@ final class ArchiveTraining {
     void trainWhatIsMissing(List<Software> wanted) throws IOException {
         Path folder = environment.archives().folder();
         Files.createDirectories(folder);
-        try (FileChannel file =
-                        FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = file.tryLock()) {
+        try (LockFile lock = LockFile.tryAcquire(folder, "lock").orElse(null)) {
             if (lock == null) {
                 return;
             }
@@ -50,8 +45,6 @@ final class ArchiveTraining {
                     train(software);
                 }
             }
-        } catch (OverlappingFileLockException e) {
-            // This JVM is at it already.
         }
     }
 

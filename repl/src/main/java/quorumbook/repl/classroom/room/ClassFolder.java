@@ -1,33 +1,25 @@
 package quorumbook.repl.classroom.room;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import quorumbook.labs.io.LockFile;
 import quorumbook.repl.file.PrivateFiles;
 
 /** The layout of a class's folder, locked for this process. The system releases the lock however the process ends. */
 public final class ClassFolder implements AutoCloseable {
-    /** Closing a second channel to the lock file would release this JVM's lock on POSIX systems. */
-    private static final Set<Path> OPEN_HERE = ConcurrentHashMap.newKeySet();
-
     static final String SUBMISSIONS = "submissions";
     static final String EARLIER = "earlier";
     static final String LEARNER_FILE = "\\d{1,9}\\.json";
     private static final String STATE = "private";
 
     private final Path root;
-    private final Path realRoot;
-    private final FileChannel lock;
+    private final LockFile lock;
 
-    private ClassFolder(Path root, Path realRoot, FileChannel lock) {
+    private ClassFolder(Path root, LockFile lock) {
         this.root = root;
-        this.realRoot = realRoot;
         this.lock = lock;
     }
 
@@ -43,24 +35,9 @@ public final class ClassFolder implements AutoCloseable {
     /** Creates the folder if necessary. */
     public static ClassFolder open(Path root) throws IOException {
         Path state = PrivateFiles.folder(root.resolve(STATE));
-        Path realRoot = root.toRealPath();
-        if (!OPEN_HERE.add(realRoot)) {
-            throw inUse();
-        }
-        ClassFolder folder;
+        ClassFolder folder =
+                new ClassFolder(root, LockFile.tryAcquire(state, "lock").orElseThrow(ClassFolder::inUse));
         try {
-            folder = new ClassFolder(
-                    root,
-                    realRoot,
-                    FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
-        } catch (IOException e) {
-            OPEN_HERE.remove(realRoot);
-            throw e;
-        }
-        try {
-            if (folder.lock.tryLock() == null) {
-                throw inUse();
-            }
             for (Path each : List.of(folder.learners(), folder.submissions(), folder.earlier())) {
                 PrivateFiles.folder(each);
             }
@@ -134,10 +111,6 @@ public final class ClassFolder implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try {
-            lock.close();
-        } finally {
-            OPEN_HERE.remove(realRoot);
-        }
+        lock.close();
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.io.LockFile;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -29,7 +30,7 @@ import quorumbook.repl.grading.result.ResultJson;
  */
 public final class Store implements AutoCloseable {
     private final Path out;
-    private final Hold hold;
+    private final LockFile hold;
     private final Index index;
     private final List<String> remarks;
     /** By learner and exercise. */
@@ -41,7 +42,7 @@ public final class Store implements AutoCloseable {
 
     private final UnjudgedFiles unjudged;
 
-    private Store(Path out, Hold hold, Index index, Stock stock) {
+    private Store(Path out, LockFile hold, Index index, Stock stock) {
         this.out = out;
         this.hold = hold;
         this.index = index;
@@ -64,7 +65,9 @@ public final class Store implements AutoCloseable {
     public static Store open(Path out, Progress progress) throws StoreException {
         try {
             Files.createDirectories(receipts(out));
-            Hold hold = Hold.on(out);
+            LockFile hold = LockFile.tryAcquire(out, ".lock")
+                    .orElseThrow(() -> new StoreException("Another run is writing to " + out
+                            + ". Wait until it has ended, or name another folder with --out."));
             try {
                 Folders.delete(unfinished(out));
                 Files.createDirectory(unfinished(out));

@@ -1,4 +1,4 @@
-package quorumbook.repl.net;
+package quorumbook.labs.machine;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,0 +1,82 @@
+package quorumbook.labs.io;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * An exclusive lock on an empty file, which the system releases however the process ends. On a file system without locks, such as NFS
+ * without lockd, it excludes only the threads of this process. It logs nothing, because the log uses it.
+ */
+public final class LockFile implements AutoCloseable {
+    /** Closing a second channel to a locked file would release its lock on POSIX systems. */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private final Path file;
+    private final FileChannel channel;
+
+    private LockFile(Path file, FileChannel channel) {
+        this.file = file;
+        this.channel = channel;
+    }
+
+    /** Empty if another thread or process holds it. The folder must exist. */
+    public static Optional<LockFile> tryAcquire(Path folder, String name) throws IOException {
+        Path file = folder.toRealPath().resolve(name);
+        if (!HELD.add(file)) {
+            return Optional.empty();
+        }
+        try {
+            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            LockFile lock = new LockFile(file, channel);
+            if (tryLock(channel)) {
+                return Optional.of(lock);
+            }
+            lock.close();
+            return Optional.empty();
+        } catch (IOException e) {
+            HELD.remove(file);
+            throw e;
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException heldInThisJvm) {
+            return false;
+        } catch (IOException unsupported) {
+            return true;
+        }
+    }
+
+    /** Waits for the lock of the whole file, which closing the channel releases. Returns false if the file system has no locks. */
+    public static boolean lockIfSupported(FileChannel channel) {
+        try {
+            channel.lock();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!channel.isOpen()) {
+            return;
+        }
+        try {
+            channel.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            HELD.remove(file);
+        }
+    }
+}

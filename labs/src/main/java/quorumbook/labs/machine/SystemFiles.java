@@ -1,0 +1,32 @@
+package quorumbook.labs.machine;
+
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads what Linux tells in {@code /proc}, {@code /sys} and {@code /etc}. On other systems every answer is empty. */
+record SystemFiles(Path root) {
+    static final SystemFiles OF_THIS_MACHINE = new SystemFiles(Path.of("/"));
+
+    String text(String name) {
+        // Files.readString begins with one byte, and some of these files answer only the first read.
+        try (InputStream in =
+                new BufferedInputStream(new FileInputStream(root.resolve(name).toFile()))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** The number after the label at the start of a line; empty for a word such as "unlimited". */
+    static OptionalLong number(String text, String label) {
+        Matcher found = Pattern.compile("(?m)^" + label + "\\s*(\\d{1,18})\\b").matcher(text);
+        return found.find() ? OptionalLong.of(Long.parseLong(found.group(1))) : OptionalLong.empty();
+    }
+}
