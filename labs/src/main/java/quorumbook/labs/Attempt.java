@@ -132,15 +132,26 @@ public final class Attempt implements AutoCloseable {
             return false;
         }
         Map<String, String> situation = new LinkedHashMap<>(situation(question));
-        boolean repeatsPrediction = history()
-                .prediction(question)
-                .filter(last -> last.answer().equals(sealed) && !Report.isLate(last))
+        Optional<Event.Predicted> earlier = history().prediction(question);
+        if (earlier.isPresent()) {
+            Corrections.CORRECTS.put(situation, true);
+        }
+        boolean repeatsPrediction = earlier.filter(last -> last.answer().equals(sealed) && !Report.isLate(last))
                 .isPresent();
-        if (knownResults.contains(question) && !repeatsPrediction) {
+        Event.Predicted now = new Event.Predicted(bench.clock().instant(), question, sealed, situation);
+        if (!repeatsPrediction
+                && (knownResults.contains(question) || !lab.isInTime(bench.historyWith(List.of(now)), now))) {
             Report.LATE.put(situation, true);
         }
-        bench.note(new Event.Predicted(bench.clock().instant(), question, sealed, situation));
+        bench.note(new Event.Predicted(now.at(), question, sealed, situation));
         return readable;
+    }
+
+    /** Whether some answer to the question was {@linkplain Lab#isInTime in time}. Any later one then counts as its correction. */
+    public boolean wasAnsweredInTime(String question) {
+        History history = history();
+        return history.all(Event.Predicted.class).stream()
+                .anyMatch(answer -> answer.question().equals(question) && lab.isInTime(history, answer));
     }
 
     /** From now on, an answer to the question is {@linkplain Report#isLate late}. */

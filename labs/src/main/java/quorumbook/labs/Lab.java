@@ -9,6 +9,7 @@ import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.EditableSettings;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.observe.Members;
@@ -176,6 +177,14 @@ public interface Lab {
      */
     default Map<String, String> situation(Bench bench, String question) throws Exception {
         return Map.of();
+    }
+
+    /**
+     * Whether this answer of the history meets the deadline that the checks apply to its question. The prompt tells the learner at
+     * once if it does not. It is no part of a verdict.
+     */
+    default boolean isInTime(History history, Event.Predicted answer) {
+        return true;
     }
 
     /** Whether the learner has run the experiment that answers the question. The prompt gives a later answer no tick. */

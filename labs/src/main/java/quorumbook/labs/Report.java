@@ -43,7 +43,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
             }
         }
         try {
-            return check.judge().apply(history);
+            return Corrections.judge(check, history);
         } catch (RuntimeException e) {
             return Verdict.unknown(
                     Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
@@ -76,13 +76,13 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         return LATE.in(answer).orElse(false);
     }
 
-    /** Whether the check passes only because of a late answer. That changes how it is shown, and not what it counts. */
+    /** Whether the check passes only because of a late or corrected answer. That changes how it is shown, and not what it counts. */
     public boolean passesLate(Judged each) {
         List<Event> inTime = history.events().stream()
                 .filter(event -> !(event instanceof Event.Predicted answer && isLate(answer)))
                 .toList();
         if (!(each.verdict() instanceof Verdict.Pass)
-                || inTime.size() == history.events().size()) {
+                || (inTime.size() == history.events().size() && !Corrections.areIn(history))) {
             return false;
         }
         try {

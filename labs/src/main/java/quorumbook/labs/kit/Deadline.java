@@ -8,7 +8,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 
 /**
- * The moment after which an answer is no longer a prediction.
+ * The moment by which a question needs an answer. The learner may {@linkplain quorumbook.labs.Corrections correct} that answer later.
  *
  * @param description completes "locked in before …"
  */

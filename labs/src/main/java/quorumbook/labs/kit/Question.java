@@ -5,6 +5,8 @@ import static quorumbook.labs.kit.Verdicts.stopWith;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import quorumbook.labs.Corrections;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 
@@ -18,8 +20,7 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
 
     /** The last answer. Ends the check as failed if there is none, or if it is not readable. */
     public Prediction<T> answer(Evidence evidence) {
-        return read(
-                evidence, evidence.whole().history().prediction(id).orElseThrow(() -> stopWith(unanswered(evidence))));
+        return readAtStep(evidence, any -> true);
     }
 
     /** The last answer that met the deadline. Without one the check is skipped; {@link Deadline#metBy} says what is missing. */
@@ -32,6 +33,22 @@ public record Question<T>(String id, String text, AnswerType<T> type) {
 
     public Optional<Event.Predicted> lastAnswer(Evidence evidence, Deadline deadline) {
         return answers(evidence).stream().filter(deadline.inTime()).reduce((earlier, later) -> later);
+    }
+
+    /**
+     * For a check that reads the situation of an answer. It is the last answer, unless that corrects one which, unlike itself, was given
+     * at the right step of the task.
+     */
+    public Optional<Event.Predicted> answerAtStep(Evidence evidence, Predicate<Event.Predicted> isAtStep) {
+        Optional<Event.Predicted> last = evidence.whole().history().prediction(id);
+        return last.filter(Corrections::isCorrection)
+                .flatMap(any -> answers(evidence).stream().filter(isAtStep).reduce((earlier, later) -> later))
+                .or(() -> last);
+    }
+
+    /** Reads {@link #answerAtStep}. Ends the check as failed if there is none, or if it is not readable. */
+    public Prediction<T> readAtStep(Evidence evidence, Predicate<Event.Predicted> isAtStep) {
+        return read(evidence, answerAtStep(evidence, isAtStep).orElseThrow(() -> stopWith(unanswered(evidence))));
     }
 
     /** All answers, the oldest first. */

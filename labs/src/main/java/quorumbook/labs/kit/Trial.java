@@ -24,6 +24,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
+import quorumbook.labs.Corrections;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
@@ -287,7 +288,7 @@ public sealed class Trial permits Case {
         History history = bench.history();
         return lab.checks().stream()
                         .filter(check -> List.of(checks).contains(check.id()))
-                        .filter(check -> check.judge().apply(history) instanceof Verdict.Pass)
+                        .filter(check -> Corrections.judge(check, history) instanceof Verdict.Pass)
                         .count()
                 == checks.length;
     }

@@ -1,6 +1,7 @@
 package quorumbook.repl.attempt;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,9 @@ import quorumbook.labs.sandbox.ResourceLimit;
 import quorumbook.labs.search.FailedCase;
 import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.SandboxRestrictions;
 
 /**
@@ -42,6 +45,7 @@ public final class AttemptSession {
     private volatile boolean started;
     private volatile Optional<Report> latestReport = Optional.empty();
     private volatile Optional<String> infrastructureFailure = Optional.empty();
+    private Optional<LastTrial> lastTrial = Optional.empty();
     private Instant lastInputEnd = Instant.MIN;
 
     /** @param lab empty for a session that only runs Java, without servers */
@@ -209,7 +213,7 @@ public final class AttemptSession {
         CheckListener around = host.checkListener();
         try {
             around.beforeCheck();
-            Report report = attempt.check();
+            Report report = judge(attempt);
             latestReport = Optional.of(report);
             Set<ResourceLimit> unenforced = interpreters().takeUnenforcedLimits();
             if (!unenforced.isEmpty()) {
@@ -222,6 +226,22 @@ public final class AttemptSession {
             around.afterCheck();
             screen().idle();
         }
+    }
+
+    /** A grader always runs the trial. */
+    private Report judge(Attempt attempt) throws InterruptedException {
+        if (listener.equals(SessionListener.NONE) || lab().questions().isEmpty()) {
+            return attempt.check();
+        }
+        List<String> code = interpreters().definitions();
+        Optional<Report> corrected =
+                lastTrial.flatMap(last -> last.withNewAnswers(lab(), attempt.history(), typed.all(), code));
+        lastTrial = Optional.empty();
+        corrected.ifPresent(any -> screen().show(
+                        Page.of(Span.faint("Only your answers have changed, so the experiment was not repeated."))));
+        Report report = corrected.isPresent() ? corrected.get() : attempt.check();
+        lastTrial = Optional.of(new LastTrial(report.history(), typed.all().size(), code));
+        return report;
     }
 
     /** The case that the next check tries first. It outlives the session, because {@code /watch} starts one for each save. */

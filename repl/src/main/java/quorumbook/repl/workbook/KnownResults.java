@@ -43,7 +43,8 @@ final class KnownResults {
                 .toList();
         if (evidence.stream()
                 .anyMatch(event -> event instanceof Event.Predicted wrong
-                        && attempt.lockedIn(wrong.question()).isPresent())) {
+                        && attempt.lockedIn(wrong.question()).isPresent()
+                        && !attempt.lab().canBeAnsweredAgain(wrong.question()))) {
             attempt.lab().questions().keySet().stream()
                     .filter(question -> attempt.lockedIn(question).isPresent())
                     .filter(question -> !attempt.lab().canBeAnsweredAgain(question))

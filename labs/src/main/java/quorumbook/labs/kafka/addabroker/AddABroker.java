@@ -150,6 +150,11 @@ public final class AddABroker extends Exercise {
     }
 
     @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return deadline(Evidence.of(history)).inTime().test(answer);
+    }
+
+    @Override
     public List<Check> checks() {
         String added = "broker-was-added";
         String kept = "topic-was-kept";
@@ -196,9 +201,13 @@ public final class AddABroker extends Exercise {
                         throttled);
     }
 
-    private static Verdict prediction(Evidence evidence) {
-        Deadline deadline = Deadline.within(
+    private static Deadline deadline(Evidence evidence) {
+        return Deadline.within(
                 evidence.actions().on(NEW).first().map(evidence::before).orElse(evidence), "kafka4 was started");
+    }
+
+    private static Verdict prediction(Evidence evidence) {
+        Deadline deadline = deadline(evidence);
         Verdict inTime = deadline.metBy(evidence, AT_FIRST);
         return inTime.outcome() == Verdict.Outcome.PASS
                 ? AT_FIRST.answer(evidence, deadline)

@@ -11,7 +11,10 @@ import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Judge;
 import quorumbook.labs.kit.Question;
@@ -95,6 +98,11 @@ public final class ControllerElection extends Exercise {
     @Override
     public boolean isAtRest(Bench bench) throws KeeperException, InterruptedException {
         return new ControllerZnodes(bench).isReadyForAnElection();
+    }
+
+    @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return PredictionChecks.deadline(Evidence.of(history)).inTime().test(answer);
     }
 
     @Override

@@ -55,6 +55,11 @@ public final class HighWatermark extends Exercise {
     }
 
     @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return deadline(Evidence.of(history)).inTime().test(answer);
+    }
+
+    @Override
     public List<Check> checks() {
         String failover = "kafka2-took-over";
         return List.of(

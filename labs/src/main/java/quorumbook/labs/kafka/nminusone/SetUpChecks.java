@@ -7,6 +7,7 @@ import static quorumbook.labs.kit.Verdicts.unknownThen;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.NodeId;
@@ -89,10 +90,12 @@ final class SetUpChecks {
 
     /** Each answer records the ISR of its moment, which shows that the first broker had left it before the second was killed. */
     static Verdict twoWereKilled(Evidence evidence) {
-        Prediction<List<String>> first = NMinusOne.IN_SYNC.get(0).answer(evidence);
+        Prediction<List<String>> first =
+                NMinusOne.IN_SYNC.get(0).readAtStep(evidence, each -> followsKill(evidence, each, 1));
         List<String> down = requireKilled(first, 1);
         requireInSync(first, Replicas.alive(down));
-        Prediction<List<String>> second = NMinusOne.IN_SYNC.get(1).answer(evidence);
+        Prediction<List<String>> second =
+                NMinusOne.IN_SYNC.get(1).readAtStep(evidence, each -> followsKill(evidence, each, 2));
         down = requireKilled(second, 2);
         List<String> between = evidence.before(second.event())
                 .actions()
@@ -106,6 +109,11 @@ final class SetUpChecks {
         }
         requireInSync(second, Replicas.alive(down));
         return pass("you killed two, the second when the first had left the ISR");
+    }
+
+    private static boolean followsKill(Evidence evidence, Event.Predicted answer, int dead) {
+        return Replicas.DOWN.in(answer).orElse(List.of()).size() == dead
+                && evidence.before(answer).actions().last().map(Actions::verb).equals(Optional.of(Verb.KILLED));
     }
 
     private static List<String> requireKilled(Prediction<List<String>> prediction, int dead) {

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Question;
@@ -27,7 +29,7 @@ record Moment(Event.Predicted answer) {
         return situation;
     }
 
-    /** The moment of the last answer. If that only repeats an answer that was in time, the earlier moment counts. */
+    /** The moment of the last answer. If that repeats or corrects an answer that was in time, the earlier moment counts. */
     static Optional<Moment> of(Evidence evidence, Question<?> question, Predicate<Moment> inTime) {
         List<Moment> answers = new ArrayList<>(
                 question.answers(evidence).stream().map(Moment::new).toList());
@@ -37,14 +39,20 @@ record Moment(Event.Predicted answer) {
                         each.answer().answer().equals(answers.get(0).answer().answer()))
                 .filter(inTime)
                 .findFirst()
-                .or(() -> answers.stream().findFirst());
+                .or(() -> question.answerAtStep(evidence, each -> inTime.test(new Moment(each)))
+                        .map(Moment::new));
     }
 
     static Optional<Moment> beforeMorePartitions(Evidence evidence) {
-        return of(
-                evidence,
-                TopicsAndOrder.MOVING_KEYS,
-                moment -> moment.partitions() == evidence.given().number("partitions"));
+        return of(evidence, TopicsAndOrder.MOVING_KEYS, moment -> moment.hasFirstPartitions(evidence.given()));
+    }
+
+    boolean hasFirstPartitions(Given given) {
+        return partitions() == given.number("partitions");
+    }
+
+    boolean hasNoEvents() {
+        return IntStream.range(0, (int) partitions()).allMatch(partition -> end(partition) == 0);
     }
 
     /** 0 if there was no such topic. */

@@ -19,6 +19,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
@@ -169,6 +170,15 @@ public final class TopicsAndOrder extends Exercise {
                                     .count()
                             >= MIN_EVENTS;
                 });
+    }
+
+    @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        Moment moment = new Moment(answer);
+        if (answer.question().equals(MOVING_KEYS.id())) {
+            return moment.hasFirstPartitions(history.given());
+        }
+        return !answer.question().equals(PARTITIONS_BEFORE.id()) || moment.hasNoEvents();
     }
 
     @Override

@@ -16,6 +16,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Deadline;
@@ -58,6 +59,11 @@ public final class UncleanElection extends Exercise {
     @Override
     public boolean isAtRest(Bench bench) throws IOException, ExecutionException, InterruptedException {
         return new OfflineTopics(bench).isAtRest();
+    }
+
+    @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return BEFORE_ELECTION.in(answer).orElse(false);
     }
 
     @Override

@@ -95,6 +95,11 @@ public final class EpochBeatsZxid extends Exercise {
     }
 
     @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return deadline(Evidence.of(history)).inTime().test(answer);
+    }
+
+    @Override
     public List<Check> checks() {
         String elected = "first-and-third-elected";
         String inTime = "predicted-in-time";

@@ -7,6 +7,7 @@ import quorumbook.labs.Bench;
 import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
 import quorumbook.labs.kit.Evidence;
@@ -46,6 +47,12 @@ public final class FirstStart extends Exercise {
     @Override
     public Optional<String> reasonToReset(History history, Optional<Observation> settled) {
         return ResetReason.of(Evidence.of(history), settled);
+    }
+
+    @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        int server = QUESTIONS.stream().map(Question::id).toList().indexOf(answer.question()) + 1;
+        return StartChecks.of(Evidence.of(history)).deadline(server).inTime().test(answer);
     }
 
     @Override

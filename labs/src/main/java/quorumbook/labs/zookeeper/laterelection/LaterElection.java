@@ -154,6 +154,11 @@ public final class LaterElection extends Exercise {
     }
 
     @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return new Steps(Evidence.of(history)).deadline().inTime().test(answer);
+    }
+
+    @Override
     public List<Check> checks() {
         String led = "third-server-led-before";
         String behind = "two-missed-one-transaction";

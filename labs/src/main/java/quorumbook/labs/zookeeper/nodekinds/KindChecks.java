@@ -25,8 +25,8 @@ record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, 
 
     static KindChecks of(Evidence evidence) {
         Siblings siblings = Siblings.of(evidence);
-        Event.Predicted answer = evidence.history()
-                .prediction(NodeKinds.LEFT_AFTER_CLOSE.id())
+        Event.Predicted answer = NodeKinds.LEFT_AFTER_CLOSE
+                .answerAtStep(evidence, each -> kinds(siblings.at(each)).size() == Kind.values().length)
                 .orElseThrow(() -> stopWith(NodeKinds.LEFT_AFTER_CLOSE.unanswered(evidence)));
         return new KindChecks(evidence, answer, siblings, siblings.at(answer));
     }
@@ -121,7 +121,7 @@ record KindChecks(Evidence evidence, Event.Predicted answer, Siblings siblings, 
     }
 
     Verdict prediction() {
-        Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.answer(evidence);
+        Prediction<Set<Kind>> prediction = NodeKinds.LEFT_AFTER_CLOSE.read(evidence, answer);
         // The tree is read before the sessions, and a session may end between the two reads.
         require(
                 children.stream().noneMatch(child -> child.isEphemeral() && isThere(child) && !isAlive(child.owner())),

@@ -129,8 +129,23 @@ record Siblings(String parent, int base, List<String> names) {
                 : Optional.empty();
     }
 
+    /** Whether the answer came between the deletion of a sequential child and the creation of the next. */
+    boolean wasTriedAfterDelete(Event.Predicted answer) {
+        int next = creationsAt(answer);
+        return isSequential(next)
+                && created(next - 1)
+                        .map(name -> isSequential(next - 1) && !wasThere(answer, name))
+                        .orElse(true);
+    }
+
+    /** Whether the answer came between a plain child and a sequential one. */
+    boolean wasTriedAfterPlain(Event.Predicted answer) {
+        int next = creationsAt(answer);
+        return isSequential(next) && next > base && !isSequential(next - 1);
+    }
+
     boolean isSequential(int number) {
-        return names.get(number - base).endsWith(suffix(number));
+        return created(number).filter(name -> name.endsWith(suffix(number))).isPresent();
     }
 
     boolean isNumberedByHand(int number) {

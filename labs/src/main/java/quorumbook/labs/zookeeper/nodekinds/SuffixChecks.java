@@ -11,7 +11,8 @@ final class SuffixChecks {
     private SuffixChecks() {}
 
     static Verdict afterDelete(Evidence evidence) {
-        Prediction<Long> prediction = NodeKinds.AFTER_DELETE.answer(evidence);
+        Prediction<Long> prediction = NodeKinds.AFTER_DELETE.readAtStep(
+                evidence, each -> Siblings.of(evidence).wasTriedAfterDelete(each));
         Siblings siblings = Siblings.of(evidence);
         int last = Siblings.creationsAt(prediction.event()) - 1;
         Failure failure =
@@ -29,7 +30,8 @@ final class SuffixChecks {
     }
 
     static Verdict afterPlain(Evidence evidence) {
-        Prediction<Long> prediction = NodeKinds.AFTER_PLAIN.answer(evidence);
+        Prediction<Long> prediction = NodeKinds.AFTER_PLAIN.readAtStep(
+                evidence, each -> Siblings.of(evidence).wasTriedAfterPlain(each));
         Siblings siblings = Siblings.of(evidence);
         int last = Siblings.creationsAt(prediction.event()) - 1;
         Failure failure = failure(prediction, "you answer when the last znode created was a plain one");

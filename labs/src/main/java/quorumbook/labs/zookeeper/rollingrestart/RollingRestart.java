@@ -106,6 +106,11 @@ public final class RollingRestart extends Exercise {
     }
 
     @Override
+    public boolean isInTime(History history, Event.Predicted answer) {
+        return deadline(Evidence.of(history)).inTime().test(answer);
+    }
+
+    @Override
     public List<Check> checks() {
         String restarted = "each-server-was-restarted";
         String single = "one-down-at-a-time";
@@ -134,9 +139,12 @@ public final class RollingRestart extends Exercise {
                         .after(last));
     }
 
+    private static Deadline deadline(Evidence evidence) {
+        return Deadline.within(evidence.actions().first().map(evidence::before).orElse(evidence), "the first restart");
+    }
+
     private static Verdict leaderWasNamed(Evidence evidence) {
-        Evidence before = evidence.actions().first().map(evidence::before).orElse(evidence);
-        Deadline deadline = Deadline.within(before, "the first restart");
+        Deadline deadline = deadline(evidence);
         Verdict inTime = deadline.metBy(evidence, WHO_LEADS);
         if (inTime.outcome() != Verdict.Outcome.PASS) {
             return inTime;

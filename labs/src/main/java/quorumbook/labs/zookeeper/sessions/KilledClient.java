@@ -97,7 +97,7 @@ final class KilledClient {
         long granted = evidence.get(GRANTED_MILLIS);
         return prediction.compare(
                 granted,
-                "{0} ms, which is 2 ticks of {1} ms: the server raises a shorter timeout to that; /reset to answer again",
+                "{0} ms, which is 2 ticks of {1} ms: the server raises a shorter timeout to that",
                 granted,
                 TICK_MILLIS);
     }
@@ -122,7 +122,7 @@ final class KilledClient {
                 : prediction
                         .wrong()
                         .actual(
-                                "the right answer is {0} to {1} ms: the timeout of {2} ms runs from the client's last message and ends with a tick; /reset to answer again",
+                                "the right answer is {0} to {1} ms: the timeout of {2} ms runs from the client's last message and ends with a tick",
                                 least, most, granted);
     }
 

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.AnswerType;
@@ -38,17 +39,20 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
 
         Page lockedIn = Page.of(
                 Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain("."));
-        return Reply.done(
-                session.attempt()
-                                .history()
-                                .prediction(question)
-                                .filter(Report::isLate)
-                                .isEmpty()
-                        ? lockedIn
-                        : lockedIn.then(
-                                Page.of(
-                                        Span.warning(
-                                                "The experiment has already run, so this is not a prediction. A right answer still solves the exercise, but gets no tick."))));
+        return Reply.done(lockedIn.then(timing(session.attempt(), question)));
+    }
+
+    private static Page timing(Attempt attempt, String question) {
+        if (!attempt.wasAnsweredInTime(question)) {
+            return Page.of(
+                    Span.warning(
+                            "This answer does not count, because the task needs it at another step. /task shows the steps. If you are past that step, /reset starts again."));
+        }
+        return attempt.history().prediction(question).filter(Report::isLate).isEmpty()
+                ? Page.empty()
+                : Page.of(
+                        Span.warning(
+                                "The experiment has already run, so this is not a prediction. A right answer still solves the exercise, but gets no tick."));
     }
 
     private static Page ask(AttemptSession session, String question) {

@@ -29,4 +29,17 @@ class PredictCommandIT extends AtThePrompt {
         dialogue.submit("/predict");
         assertThat(screen.text()).contains("Which number does the next one get?  Locked in: 7");
     }
+
+    @Test
+    void aCorrectedAnswerIsComparedWithTheLastExperimentUnlessSomethingElseHasChanged() {
+        workbook.navigator().open(LessonId.of("zookeeper/first-watch"));
+        dialogue.submitAll(workbook.book().answer(workbook.lesson().id()).orElseThrow() + "\n/predict two-sets 2");
+        assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
+
+        assertThat(dialogue.submitAll("zk ls /\n/predict two-sets 1\n/check")).isEqualTo(Turn.DONE);
+        assertThat(screen.text()).contains("still solves", "was not repeated", "~ right, but");
+
+        dialogue.submitAll("zk delete $shop/price\n/predict two-sets 1");
+        assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
+    }
 }

@@ -1,0 +1,53 @@
+package quorumbook.labs;
+
+import java.util.HashMap;
+import java.util.Map;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+
+/**
+ * The rule for every exercise: a learner may correct an answer at any time. The corrected answer is judged as if it had been given in
+ * place of the earlier ones, so a check with a deadline needs no second experiment.
+ */
+public final class Corrections {
+    /** In a prediction's situation. The histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
+    static final Note<Boolean> CORRECTS = Note.flag("corrects an earlier answer");
+
+    private Corrections() {}
+
+    public static boolean isCorrection(Event.Predicted answer) {
+        return CORRECTS.in(answer).orElse(false);
+    }
+
+    /** A check that passes with the answers as they were given stays passed, whatever was answered after its deadline. */
+    public static Verdict judge(Check check, History history) {
+        Verdict asGiven = check.judge().apply(history);
+        return asGiven instanceof Verdict.Pass || !areIn(history)
+                ? asGiven
+                : check.judge().apply(applied(history));
+    }
+
+    static boolean areIn(History history) {
+        return history.all(Event.Predicted.class).stream().anyMatch(Corrections::isCorrection);
+    }
+
+    /** All events keep their indices, by which a verdict refers to them. */
+    private static History applied(History history) {
+        Map<String, String> latest = new HashMap<>();
+        history.all(Event.Predicted.class).stream()
+                .filter(Corrections::isCorrection)
+                .forEach(each -> latest.put(each.question(), each.answer()));
+        return new History(
+                history.given(),
+                history.events().stream()
+                        .map(event -> event instanceof Event.Predicted old
+                                ? new Event.Predicted(
+                                        old.at(),
+                                        old.question(),
+                                        latest.getOrDefault(old.question(), old.answer()),
+                                        old.situation())
+                                : event)
+                        .toList());
+    }
+}

@@ -1,0 +1,47 @@
+package quorumbook.repl.attempt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Evidence;
+import quorumbook.labs.kit.Trial;
+
+/**
+ * What the last check recorded, so that correcting an answer does not repeat a long experiment.
+ *
+ * @param inputs how many inputs had been typed
+ * @param code the learner's Java, which an editor can change without any input
+ */
+record LastTrial(History history, int inputs, List<String> code) {
+    /** An answer, a wait, or a command that only reads, as those do that the verdict of a wrong answer suggests. */
+    private static final Pattern CHANGES_NOTHING = Pattern.compile(
+            "/(predict|await)\\b.*|zk\\h+(get|ls|stat|config)\\b.*|kafka-[\\w.-]+\\h(.*\\h)?(--describe|--list|describe)(\\h.*)?");
+
+    /** The report for the answers given since; empty if anything else has changed or is wrong, so that the trial must run again. */
+    Optional<Report> withNewAnswers(Lab lab, History now, List<Typed> typed, List<String> codeNow) {
+        List<Event.Predicted> answers = now.all(Event.Predicted.class).stream()
+                .skip(history.all(Event.Predicted.class).size())
+                .toList();
+        if (answers.isEmpty()
+                || !code.equals(codeNow)
+                || !typed.stream().skip(inputs).map(Typed::text).allMatch(CHANGES_NOTHING.asMatchPredicate())
+                || !Evidence.of(history).lastTrial().find(Trial.END).equals(Optional.of(Trial.End.WHOLE))) {
+            return Optional.empty();
+        }
+        List<Event> events = new ArrayList<>(history.events());
+        events.addAll(history.withoutOutput().events().size(), answers);
+        return Optional.of(Report.of(lab, new History(history.given(), events))).filter(LastTrial::failsOnlyForAnswers);
+    }
+
+    private static boolean failsOnlyForAnswers(Report report) {
+        return report.judged().stream()
+                .allMatch(each -> each.verdict() instanceof Verdict.Pass
+                        || report.evidence(each).stream().anyMatch(Event.Predicted.class::isInstance));
+    }
+}
