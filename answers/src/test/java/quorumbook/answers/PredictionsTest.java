@@ -19,6 +19,7 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
+import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.grading.prove.Answer;
 import quorumbook.repl.grading.prove.Recordings;
 
@@ -78,12 +79,22 @@ class PredictionsTest {
                 .findFirst()
                 .orElseThrow());
         History repeated = late;
-        for (String question : lab.questions().keySet()) {
-            repeated = corrected(repeated, question, late);
+        for (Event.Predicted answer : late.all(Event.Predicted.class)) {
+            repeated = corrected(repeated, answer.question(), late);
         }
 
         assertThat(lab.questions().keySet()).anyMatch(question -> !hasAnswerInTime(lab, late, question));
         assertThat(Report.of(lab, repeated).outcome()).isEqualTo(Outcome.FAIL);
+    }
+
+    @ParameterizedTest
+    @MethodSource("modelAnswers")
+    void aPassShowsTheResultOfEveryExperiment(Answer model) throws IOException {
+        Lab lab = model.lab();
+        String page = Measurements.of(lab, Report.of(lab, recorded(model))).plainText();
+
+        assertThat(lab.questions().keySet())
+                .allMatch(question -> lab.canBeAnsweredAgain(question) || page.contains(question + " "), page);
     }
 
     private static History recorded(Answer answer) throws IOException {

@@ -10,9 +10,9 @@ import quorumbook.labs.history.Event;
 public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
     static final String MATCHES = "the result matches your prediction for {0}: {1}";
 
-    /** Passes if the answer equals the truth. {@code explanation} says what happened, and why. */
+    /** Passes if the answer equals the truth. {@code explanation} says what happened, and why; a right answer shows it too. */
     public Verdict compare(T truth, String explanation, Object... arguments) {
-        return value.equals(truth) ? right() : wrong().actual(explanation, arguments);
+        return value.equals(truth) ? right(explanation, arguments) : wrong().actual(explanation, arguments);
     }
 
     /**
@@ -26,6 +26,11 @@ public record Prediction<T>(Evidence evidence, Event.Predicted event, T value) {
 
     public Verdict right() {
         return pass("you predicted {0} for {1}, and that is right", event.answer(), event.question());
+    }
+
+    /** The same, and the learner is shown what happened. */
+    public Verdict right(String result, Object... arguments) {
+        return new ExperimentResult(event.question(), Message.of(result, arguments)).asPass();
     }
 
     /** Begins the verdict for a wrong answer. */

@@ -1,6 +1,8 @@
 package quorumbook.labs.kit;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import quorumbook.labs.Verdict;
 
@@ -50,9 +52,17 @@ public final class Verdicts {
             if (verdict.outcome() != Verdict.Outcome.PASS) {
                 break;
             }
-            verdict = next.get();
+            verdict = ExperimentResult.carriedOver(verdict, next.get());
         }
         return verdict;
+    }
+
+    /** The same with one verdict for each item. There must be at least one. */
+    public static <T> Verdict firstFailureOf(List<T> items, Function<T, Verdict> judge) {
+        Verdict first = judge.apply(items.get(0));
+        return items.size() == 1
+                ? first
+                : firstFailure(() -> first, () -> firstFailureOf(items.subList(1, items.size()), judge));
     }
 
     /** Throw the result to end the current check with that verdict. */

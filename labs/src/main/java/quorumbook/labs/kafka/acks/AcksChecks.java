@@ -1,10 +1,10 @@
 package quorumbook.labs.kafka.acks;
 
+import static quorumbook.labs.kit.Verdicts.firstFailureOf;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.unknown;
 
-import java.util.ArrayList;
 import java.util.List;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
@@ -12,7 +12,6 @@ import quorumbook.labs.history.invariant.NoAcknowledgedRecordLost;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.text.Texts;
 
 /** Judges the topic, the program's records and the predictions, each on the last trial. */
 final class AcksChecks {
@@ -84,20 +83,18 @@ final class AcksChecks {
                     "the fault lost nothing with acks={0}, so it shows nothing",
                     acks);
         }
-        List<String> losses = new ArrayList<>();
-        for (String acks : Acks.SETTINGS) {
+        return firstFailureOf(Acks.SETTINGS, acks -> {
             int lost = rounds.stream().mapToInt(round -> round.lost(acks)).sum();
-            String loss = Message.of(
-                    "with acks={0}, {1} of {2} acknowledged records were lost",
-                    acks,
-                    lost,
-                    rounds.stream().mapToInt(round -> round.acknowledged(acks)).sum());
-            Verdict verdict = Acks.question(acks).answer(trial).compare(lost > 0, "{0}", loss);
-            if (!(verdict instanceof Verdict.Pass)) {
-                return verdict;
-            }
-            losses.add(loss);
-        }
-        return pass("{0}", Texts.join("; ", losses));
+            return Acks.question(acks)
+                    .answer(trial)
+                    .compare(
+                            lost > 0,
+                            "with acks={0}, {1} of {2} acknowledged records were lost",
+                            acks,
+                            lost,
+                            rounds.stream()
+                                    .mapToInt(round -> round.acknowledged(acks))
+                                    .sum());
+        });
     }
 }

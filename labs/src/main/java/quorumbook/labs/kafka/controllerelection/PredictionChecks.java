@@ -1,5 +1,6 @@
 package quorumbook.labs.kafka.controllerelection;
 
+import static quorumbook.labs.kit.Verdicts.firstFailure;
 import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.skipped;
 import static quorumbook.labs.kit.Verdicts.stopWith;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import quorumbook.labs.Verdict;
+import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kafka.controllerelection.ControllerElection.Wait;
 import quorumbook.labs.kit.Deadline;
@@ -49,12 +51,12 @@ final class PredictionChecks {
     static Verdict waits(Evidence evidence) {
         Prediction<Wait> kill = answer(evidence, ControllerElection.AFTER_KILL);
         Prediction<Wait> deletion = answer(evidence, ControllerElection.AFTER_DELETE);
-        return kill.value() == Wait.SESSION
-                ? deletion.compare(
-                        Wait.AT_ONCE, "it came at once: every broker watches the znode, and no session had to end")
-                : kill.wrong()
-                        .actual(
-                                "the new controller was elected only when the dead broker's session had ended, because its ephemeral znode stayed until then");
+        return firstFailure(
+                () -> kill.compare(
+                        Wait.SESSION,
+                        "the new controller was elected only when the dead broker's session had ended, because its ephemeral znode stayed until then"),
+                () -> deletion.compare(
+                        Wait.AT_ONCE, "it came at once: every broker watches the znode, and no session had to end"));
     }
 
     static Verdict epoch(Evidence evidence) {
@@ -103,7 +105,7 @@ final class PredictionChecks {
             return unknown("partition {0} has no other leader yet", partition);
         }
         if (leader.get().equals(prediction.value())) {
-            return prediction.right();
+            return prediction.right("{0} leads", NodeId.kafka(leader.get()));
         }
         int next = ControllerElection.replicas(partition).stream()
                 .filter(replica -> replica != succession.broker())

@@ -1,6 +1,7 @@
 package quorumbook.labs.kafka.crashrecovery;
 
 import static quorumbook.labs.kit.Precondition.holds;
+import static quorumbook.labs.kit.Verdicts.firstFailureOf;
 import static quorumbook.labs.kit.Verdicts.pass;
 
 import java.util.LinkedHashMap;
@@ -129,10 +130,10 @@ public final class CrashRecovery extends Exercise {
     }
 
     private static Verdict predictions(Evidence evidence) {
-        for (Case each : CASES) {
+        return firstFailureOf(CASES, each -> {
             long lost = evidence.phase(each.outage().phase()).get(OutageScript.LOST.of(each.topic()));
 
-            Verdict verdict = each.question()
+            return each.question()
                     .answer(evidence)
                     .compareIfUsual(
                             lost > 0,
@@ -141,11 +142,7 @@ public final class CrashRecovery extends Exercise {
                             lost,
                             each.outage().records(),
                             each.explanation());
-            if (verdict.outcome() != Verdict.Outcome.PASS) {
-                return verdict;
-            }
-        }
-        return pass("all four outages went as you predicted");
+        });
     }
 
     private static Verdict survives(Evidence evidence) {

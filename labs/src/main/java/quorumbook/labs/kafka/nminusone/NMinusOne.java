@@ -14,7 +14,9 @@ import quorumbook.labs.Check;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.history.Given;
+import quorumbook.labs.history.History;
 import quorumbook.labs.kit.AnswerType;
+import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Question;
 
@@ -148,6 +150,11 @@ public final class NMinusOne extends Exercise {
     @Override
     public boolean canBeAnsweredAgain(String question) {
         return IN_SYNC.stream().anyMatch(each -> each.id().equals(question));
+    }
+
+    @Override
+    public List<String> measurements(History history) {
+        return TableChecks.measured(Evidence.of(history));
     }
 
     @Override

@@ -8,8 +8,10 @@ import static quorumbook.labs.kit.Verdicts.stopWith;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Operation;
@@ -22,9 +24,11 @@ import quorumbook.labs.kafka.nminusone.NMinusOne.Topic;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.probe.ReplicaProbe;
+import quorumbook.labs.text.Texts;
 
 /** Compares the learner's table with the experiment. A cell is empty where the history does not decide it. */
 record TableChecks(Evidence run) {
+    private static final int LABEL_WIDTH = 16;
 
     static TableChecks of(Evidence evidence) {
         Evidence run = evidence.since(Replicas.DOWN);
@@ -57,6 +61,31 @@ record TableChecks(Evidence run) {
             }
         }
         return pass("all four rows are as you predicted");
+    }
+
+    /** The table that the experiment has filled in; no lines if it has not run. */
+    static List<String> measured(Evidence evidence) {
+        TableChecks checks = new TableChecks(evidence.since(Replicas.DOWN));
+        if (!checks.run.has(KillScript.DEAD)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of(line(Texts.of("dead brokers"), Integer::toString)),
+                        NMinusOne.TABLE.stream()
+                                .map(row -> line(
+                                        row.question().id(),
+                                        dead -> checks.cell(row, dead)
+                                                .map(works -> works ? "yes" : "no")
+                                                .orElse("?"))))
+                .toList();
+    }
+
+    /** The label stays a text of its own, so that it can be translated and padded again. */
+    private static String line(String label, IntFunction<String> cell) {
+        String cells = IntStream.rangeClosed(0, NMinusOne.BROKERS)
+                .mapToObj(dead -> "%5s".formatted(cell.apply(dead)))
+                .collect(Collectors.joining());
+        return Texts.join("", List.of(Texts.of("{0}{1}", label, " ".repeat(LABEL_WIDTH - label.length())), cells));
     }
 
     private static String explanation(NMinusOne.Row row, int dead, boolean works) {

@@ -116,7 +116,8 @@ final class TopicChecks {
                         .actual("the events with key {0} went to partition {1}", key, chosen);
             }
         }
-        return prediction.right();
+        return prediction.right(
+                "the keys went to these partitions: {0}", prediction.value().entrySet());
     }
 
     static Verdict partitionsWereAdded(Evidence evidence) {

@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.firststart;
 
+import static quorumbook.labs.kit.Verdicts.firstFailureOf;
 import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.skipped;
@@ -143,8 +144,7 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
     }
 
     Verdict predicted(int first, int last) {
-        List<String> right = new ArrayList<>();
-        for (int started = first; started <= last; started++) {
+        return firstFailureOf(IntStream.rangeClosed(first, last).boxed().toList(), started -> {
             Optional<Optional<NodeId>> leader = leaderAfter(started);
             if (leader.isEmpty()) {
                 return skipped("start zk{0} first", started);
@@ -155,9 +155,8 @@ record StartChecks(Evidence evidence, Elections elections, Actions actions) {
             if (!prediction.value().equals(leader.get())) {
                 return unlessDisturbed(explained(prediction.wrong().see("/logs zk{0} 100", started), started, name));
             }
-            right.add(Message.of("{0}: {1}", prediction.event().question(), name));
-        }
-        return pass("{0}", right);
+            return prediction.right("{0} leads", name);
+        });
     }
 
     private Verdict explained(Failure failure, int started, String leader) {

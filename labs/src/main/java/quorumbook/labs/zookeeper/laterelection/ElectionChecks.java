@@ -170,7 +170,7 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Standi
         Prediction<Optional<NodeId>> prediction =
                 LaterElection.NEXT_LEADER.answer(evidence, new Steps(evidence).deadline());
         return prediction.value().equals(Optional.of(NodeId.zk(2)))
-                ? prediction.right()
+                ? prediction.right("{0} leads", NodeId.zk(2))
                 : prediction
                         .wrong()
                         .see("/logs zk4 100")

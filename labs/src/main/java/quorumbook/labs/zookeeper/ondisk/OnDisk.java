@@ -27,6 +27,7 @@ import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Subtree;
 import quorumbook.labs.observe.Observation;
@@ -81,14 +82,7 @@ public final class OnDisk extends Exercise {
     public List<Check> checks() {
         String undone = "accident-was-undone";
         return List.of(
-                check(
-                        "snapshot-was-read",
-                        "you counted the orders in the snapshot",
-                        e -> IN_SNAPSHOT
-                                .answer(e)
-                                .compare(
-                                        e.get(Accident.IN_SNAPSHOT),
-                                        "the snapshot has a different number of orders; later changes are only in the log")),
+                check("snapshot-was-read", "you counted the orders in the snapshot", OnDisk::snapshotWasRead),
                 check(undone, "zk1 runs, and no delete of the accident is left", OnDisk::accidentWasUndone)
                         .onFailure("The deleted orders have not been restored from the server's files.")
                         .onFailure("zk1 runs with the recovered orders", "zk1 is not running."),
@@ -108,6 +102,14 @@ public final class OnDisk extends Exercise {
     }
 
     /** The accident began with the oldest order, which the snapshot has too. */
+    private static Verdict snapshotWasRead(Evidence evidence) {
+        Prediction<Long> answer = IN_SNAPSHOT.answer(evidence);
+        return answer.value().equals(evidence.get(Accident.IN_SNAPSHOT))
+                ? answer.right()
+                : answer.wrong()
+                        .actual("the snapshot has a different number of orders; later changes are only in the log");
+    }
+
     private static Verdict accidentWasUndone(Evidence evidence) {
         if (!evidence.get(RUNS)) {
             return evidence.expected("zk1 runs with the recovered orders")

@@ -1,6 +1,5 @@
 package quorumbook.labs.zookeeper.sessions;
 
-import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.require;
 import static quorumbook.labs.kit.Verdicts.skipped;
 import static quorumbook.labs.kit.Verdicts.stopWith;
@@ -111,7 +110,7 @@ final class KilledClient {
         long most = granted + 2 * TICK_MILLIS;
         long answer = prediction.value();
         if (least <= answer && answer <= most) {
-            return pass("it was gone after {0} ms", measured);
+            return prediction.right("it was gone after {0} ms", measured);
         }
         return Math.min(measured, least) <= answer && answer <= Math.max(measured, most)
                 ? unknownThen(

@@ -4,18 +4,40 @@ import java.util.List;
 import java.util.stream.Collectors;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.kit.ExperimentResult;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
 
-/** The figures that an exercise measured at a check. */
+/** The figures that an exercise measured at a check, and the results of its experiments. */
 public final class Measurements {
     private Measurements() {}
 
     /** To go above the verdict; empty if nothing was measured. */
     public static Page of(Lab lab, Report report) {
+        return figures(lab, report).then(results(report));
+    }
+
+    /** Only after a pass. A failure needs the screen, and has the result for a wrong answer in its verdict. */
+    private static Page results(Report report) {
+        List<ExperimentResult> results = report.judged().stream()
+                .flatMap(each -> ExperimentResult.in(each.verdict()).stream())
+                .distinct()
+                .toList();
+        if (results.isEmpty() || report.outcome() != Verdict.Outcome.PASS) {
+            return Page.empty();
+        }
+        Page.Writing page = Page.writing();
+        results.forEach(
+                result -> page.indented(2, Span.code(result.question()), Span.plain(Texts.of("  {0}", result.text()))));
+        return page.gap().done();
+    }
+
+    private static Page figures(Lab lab, Report report) {
         List<String> lines = lab.measurements(report.history()).stream()
                 .map(Measurements::aligned)
                 .toList();

@@ -1,0 +1,37 @@
+package quorumbook.labs.kit;
+
+import java.util.List;
+import java.util.stream.Stream;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.text.Texts;
+
+/** What happened in the experiment for a question that was answered correctly. It is part of the evidence of the check's pass. */
+public record ExperimentResult(String question, String text) {
+    private static final String TEMPLATE = "your answer to {0} is right: {1}";
+
+    /** Empty for any other verdict than such a pass. */
+    public static List<ExperimentResult> in(Verdict verdict) {
+        return verdict instanceof Verdict.Pass pass ? in(pass.evidence()).toList() : List.of();
+    }
+
+    private static Stream<ExperimentResult> in(String evidence) {
+        return Texts.sourceOf(evidence).stream()
+                .flatMap(source -> source.template().equals(TEMPLATE)
+                        ? Stream.of(new ExperimentResult(
+                                source.arguments().get(0), source.arguments().get(1)))
+                        : source.arguments().stream().flatMap(ExperimentResult::in));
+    }
+
+    Verdict asPass() {
+        return Verdicts.pass(TEMPLATE, question, text);
+    }
+
+    /** The later verdict, which keeps the results of the earlier one if both pass. */
+    static Verdict carriedOver(Verdict earlier, Verdict later) {
+        return earlier instanceof Verdict.Pass first
+                        && later instanceof Verdict.Pass second
+                        && !in(first).isEmpty()
+                ? Verdict.pass(Texts.join("; ", List.of(first.evidence(), second.evidence())))
+                : later;
+    }
+}
