@@ -83,7 +83,8 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         return number >= 1 && number <= ids.size() ? ids.get(number - 1) : typed;
     }
 
-    private static Page unreadable(AttemptSession session, String question, String answer) {
+    /** Repeats the question, and shows the form of an answer. */
+    public static Page unreadable(AttemptSession session, String question, String answer) {
         Page.Writing page = Page.writing()
                 .line(
                         Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in. ", answer)),

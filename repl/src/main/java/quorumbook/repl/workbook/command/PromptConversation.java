@@ -63,8 +63,14 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     }
 
     /** Only a person's line is read in this way. A script or a file keeps its meaning as Java. */
-    private Optional<String> advice(String text) {
-        return workbook.screen().isAttended() ? StrayInput.advice(text, this::isDeclared) : Optional.empty();
+    private Optional<Page> advice(String text) {
+        if (!workbook.screen().isAttended()) {
+            return Optional.empty();
+        }
+        return offeredQuestion()
+                .filter(question -> StrayInput.mayBeAnAnswer(text, this::isDeclared))
+                .map(question -> PredictCommand.unreadable(workbook.session(), question, text.strip()))
+                .or(() -> StrayInput.advice(text, this::isDeclared).map(advice -> Page.of(Span.bad(advice))));
     }
 
     private boolean isDeclared(String name) {
@@ -81,17 +87,23 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     private Optional<String> answer(String text) {
         AttemptSession session = workbook.session();
         String answer = text.strip();
+        return offeredQuestion()
+                .filter(question ->
+                        answer.matches("[\\p{L}\\d$][\\p{L}\\d$= .,，、-]*") && Language.of(answer) == Language.JAVA)
+                .filter(question -> session.lab()
+                        .isReadable(
+                                session.given(),
+                                question,
+                                session.given().fill(session.answerInEnglish(question, answer))))
+                .filter(question -> !isDeclared(answer))
+                .map(question -> "/predict " + question + " " + answer);
+    }
+
+    private Optional<String> offeredQuestion() {
         return offered()
                 .filter(offer ->
                         Conversation.needsMore(offer) && workbook.screen().isAttended())
-                .filter(offer -> answer.matches("[\\p{L}\\d][\\p{L}\\d .-]*") && Language.of(answer) == Language.JAVA)
-                .filter(offer -> {
-                    String question = new Words(offer).rest();
-                    return session.lab()
-                            .isReadable(session.given(), question, session.answerInEnglish(question, answer));
-                })
-                .filter(offer -> !isDeclared(answer))
-                .map(offer -> offer + answer);
+                .map(offer -> new Words(offer).rest());
     }
 
     @Override
@@ -106,9 +118,9 @@ public final class PromptConversation implements Conversation, AutoCloseable {
             return Turn.FAILED;
         }
         Optional<String> answer = answer(text);
-        Optional<String> advice = answer.isPresent() ? Optional.empty() : advice(text);
+        Optional<Page> advice = answer.isPresent() ? Optional.empty() : advice(text);
         if (advice.isPresent()) {
-            workbook.screen().show(Page.of(Span.bad(advice.get())));
+            workbook.screen().show(advice.get());
             return Turn.FAILED;
         }
         Optional<String> command = commandAfterUnfinished(text);

@@ -57,6 +57,14 @@ final class StrayInput {
                 : Optional.of(whatWorks());
     }
 
+    /** Whether the text is a list of words or numbers that means nothing else, such as {@code yes yes no}. */
+    static boolean mayBeAnAnswer(String text, Predicate<String> isDeclared) {
+        String line = text.replaceAll("[,，、]", ", ").strip();
+        return line.matches("\\d+[, ][\\d, ]+")
+                || (line.matches("(?i)yes|no") && !isDeclared.test(line))
+                || (line.matches("[\\p{L}\\d, -]+") && advice(line, isDeclared).equals(Optional.of(whatWorks())));
+    }
+
     /** Without a question or exclamation mark, it may begin a statement or a declaration: {@code int x}, {@code Map}. */
     private static boolean isJava(Matcher words) {
         String first = words.group("first");

@@ -73,4 +73,27 @@ class StrayInputTest {
     void divisionAndTextAreNoCommand(String text) {
         assertThat(StrayInput.commandAtEnd(text)).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yes yes no", "yes,yes, no", "Yes yes no", "yes", "1 4"})
+    void aListOfWordsMayBeAnAnswer(String line) {
+        assertThat(StrayInput.mayBeAnAnswer(line, name -> false)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "int x",
+                "String a, b",
+                "String a, b, c",
+                "2 - 1",
+                "admin",
+                "help me",
+                "what now?",
+                "zk ls",
+                "exit"
+            })
+    void javaCommandsAndQuestionsAreNoAnswer(String line) {
+        assertThat(StrayInput.mayBeAnAnswer(line, name -> false)).isFalse();
+    }
 }
