@@ -55,7 +55,16 @@ final class News {
                 && Optional.ofNullable(lastDown.get(sight.node()))
                         .filter(down -> latest.at().isBefore(down.plus(LONGEST_START)))
                         .isPresent();
-        return starting || looksForNobody(sight) ? told.of(sight.node()).orElse(sight) : sight;
+        return starting || looksForNobody(sight) || cannotBeSeen(sight)
+                ? told.of(sight.node()).orElse(sight)
+                : sight;
+    }
+
+    /** Only brokers are asked about the controllers, so without a broker a controller seems silent. */
+    private boolean cannotBeSeen(ServerSight sight) {
+        return sight.node().kind() == NodeId.Kind.CONTROLLER
+                && sight.role() == Role.SILENT
+                && latest.servers().stream().noneMatch(each -> each.role() == Role.BROKER);
     }
 
     /** A server that is alone says for a moment that it does not serve yet, as one that looks for a leader does. */

@@ -52,6 +52,20 @@ class NewsTest {
         assertThat(told).containsExactly("zk1 looks for a leader");
     }
 
+    @Test
+    void aControllerIsNotCalledSilentWhileNoBrokerCanBeAskedAboutIt() {
+        News news = new News(kafka(Role.BROKER, Role.ACTIVE_CONTROLLER));
+
+        news.in(kafka(Role.DOWN, Role.SILENT));
+        assertThat(news.in(kafka(Role.DOWN, Role.SILENT))).isEmpty();
+        news.in(kafka(Role.BROKER, Role.SILENT));
+        assertThat(news.in(kafka(Role.BROKER, Role.SILENT))).contains("controller1 does not answer");
+    }
+
+    private static Observation kafka(Role broker, Role controller) {
+        return observation(0, sight(NodeId.kafka(1), broker), sight(NodeId.controller(1), controller));
+    }
+
     /** What is said while a server that is alone is seen so, once a second. */
     private static List<String> told(Role... seen) {
         News news = new News(observation(0, sight(1, seen[0])));
@@ -70,7 +84,11 @@ class NewsTest {
     }
 
     private static ServerSight sight(int number, Role role) {
+        return sight(NodeId.zk(number), role);
+    }
+
+    private static ServerSight sight(NodeId node, Role role) {
         Condition condition = role == Role.DOWN ? Condition.STOPPED : Condition.RUNNING;
-        return new ServerSight(NodeId.zk(number), condition, role, Optional.empty());
+        return new ServerSight(node, condition, role, Optional.empty());
     }
 }

@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.observe.Role;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.StartDeclinedException;
@@ -137,7 +138,12 @@ public final class InputDispatcher implements InputRunner {
     private Turn offeringExplanations(AttemptSession session, Turn turn) {
         String errors = session.interpreters().takeErrors();
         if (!errors.isBlank() && !commands.isSubmission()) {
+            // A client prints the same warning for a broker that is down as for a wrong address.
+            boolean isAnyDown = session.observation()
+                    .filter(seen -> seen.servers().stream().anyMatch(each -> each.role() == Role.DOWN))
+                    .isPresent();
             Glossary.errorsIn(errors).stream()
+                    .filter(term -> !(isAnyDown && term.equals("advertised.listeners")))
                     .limit(2)
                     .map(term -> Message.of("{0} explains this error.", "/search " + term))
                     .forEach(offer -> session.screen().show(Page.of(Span.faint(offer))));

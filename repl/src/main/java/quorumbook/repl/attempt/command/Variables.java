@@ -2,14 +2,23 @@ package quorumbook.repl.attempt.command;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import quorumbook.labs.history.Given;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Nearest;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
 
 /** Replaces {@code $name} in a command with the given value, or else the Java variable, of that name. */
 final class Variables {
     private static final Pattern NAME = Pattern.compile("\\$\\{?[A-Za-z]");
+
+    /** Neither a nested class nor a variable such as $KAFKA_HOME. */
+    private static final Pattern USE = Pattern.compile("\\$\\{?([a-z]\\w*)");
 
     private Variables() {}
 
@@ -21,7 +30,28 @@ final class Variables {
         }
         Map<String, String> values = new HashMap<>();
         session.interpreters().variables().forEach(each -> values.put(each.name(), unquoted(each.value())));
+        if (session.screen().isAttended()) {
+            Set<String> known = new TreeSet<>(values.keySet());
+            known.addAll(session.given().values().keySet());
+            USE.matcher(given)
+                    .results()
+                    .map(use -> use.group(1))
+                    .distinct()
+                    .filter(name -> !known.contains(name))
+                    .forEach(name -> session.screen().show(Page.of(Span.warning(unknown(name, known)))));
+        }
         return new Given(0, values).fill(given);
+    }
+
+    private static String unknown(String name, Set<String> known) {
+        return Nearest.of(name, known).stream()
+                .findFirst()
+                .map(meant -> Texts.of(
+                        "There is no variable {0}, so the command gets that text as it is. Did you mean {1}?",
+                        "$" + name, "$" + meant))
+                .orElseGet(() -> Texts.of(
+                        "There is no variable {0}, so the command gets that text as it is. /vars lists the variables.",
+                        "$" + name));
     }
 
     static boolean isDeclared(AttemptSession session, String name) throws InterruptedException {

@@ -55,7 +55,13 @@ final class ClientText {
                                 .map(each -> withOwners(each.getKey(), each.getValue(), ofType))
                                 .toList()));
             } else if (!ofType.isEmpty() && type != ClientSettings.Type.ADMIN) {
-                texts.add(Message.of("{0}: {1}", name(type), Message.of("the default settings")));
+                // A setting that the program gives its default value looks like any other default.
+                String defaults = ofType.get(0)
+                        .client()
+                        .value("acks")
+                        .map(acks -> Message.of("acks={0}, and otherwise the default settings", acks))
+                        .orElse(Message.of("the default settings"));
+                texts.add(Message.of("{0}: {1}", name(type), defaults));
             }
         }
         return texts;

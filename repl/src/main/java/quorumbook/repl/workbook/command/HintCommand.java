@@ -56,7 +56,7 @@ final class HintCommand implements CommandHandler<Workbook> {
                         .flatMap(judged -> Verdicts.callThatThrew(report, judged).stream()))
                 .findFirst()
                 .map(call -> Page.of(Span.plain(Message.of(
-                        "Start with the exception that ended {0}: /check details shows its line, the steps before it, and the settings of any Kafka client. The hints below are about the rest of this check.",
+                        "Start with the exception that ended {0}: /check details shows its line and the steps before it. The hints below are about the rest of this check.",
                         call.method()))))
                 .orElse(Page.empty());
     }

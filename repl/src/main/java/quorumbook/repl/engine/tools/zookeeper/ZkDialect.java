@@ -82,7 +82,10 @@ final class ZkDialect {
         return !isSet && operands.size() == 3 && operands.get(2).matches(".*:.*:.*")
                 ? Optional.empty()
                 : Optional.of(Texts.of(
-                        "A value with spaces needs quotes: \"{0}\"",
-                        String.join(" ", operands.subList(1, operands.size()))));
+                        isSet
+                                ? "set stores only the first word, \"{1}\". A value with spaces needs quotes: \"{0}\""
+                                : "A value with spaces needs quotes: \"{0}\"",
+                        String.join(" ", operands.subList(1, operands.size())),
+                        operands.get(1)));
     }
 }
