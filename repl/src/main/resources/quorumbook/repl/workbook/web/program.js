@@ -14,8 +14,7 @@ let base = { lesson: '', version: '', name: '', text: '' };
 let failure;
 /** Requests go one at a time, because each needs the version that the one before returns. */
 let queue = Promise.resolve(true);
-/** @type {number | undefined} */
-let saveTimer;
+let isScheduled = false;
 
 const text = () => editor.state.doc.toString();
 export const isSaved = () => text() === base.text;
@@ -84,8 +83,10 @@ async function poll() {
 
 onEdit(() => {
   showStatus();
-  saveTimer ??= setTimeout(() => {
-    saveTimer = undefined;
+  if (isScheduled) return;
+  isScheduled = true;
+  setTimeout(() => {
+    isScheduled = false;
     synchronize();
   }, SAVE_MILLIS);
 });
