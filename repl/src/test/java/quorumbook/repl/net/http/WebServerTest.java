@@ -40,6 +40,24 @@ class WebServerTest {
                 .contains("&lt;b&gt;text", "default-src 'none'");
     }
 
+    @Test
+    void theHeadersKeepOtherSitesAndInlineCodeOutAndTheTokenIn() throws IOException {
+        String response = get(guard.path(""), "Host: localhost");
+        String nonce = response.replaceFirst("(?s).*?('nonce-[\\w-]{22}').*", "$1");
+
+        assertThat(response)
+                .contains(
+                        "script-src 'self' " + nonce + ";",
+                        "style-src 'self' " + nonce + ";",
+                        "connect-src 'self';",
+                        "frame-ancestors 'none'",
+                        "Referrer-Policy: same-origin",
+                        "Cross-Origin-Opener-Policy: same-origin",
+                        "Cross-Origin-Resource-Policy: same-origin")
+                .doesNotContain("Set-Cookie", "Access-Control-Allow");
+        assertThat(get(guard.path(""), "Host: localhost")).doesNotContain(nonce);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"/", "/wrong/", "/wrong/events"})
     void aRequestWithoutTheTokenIsRefused(String path) throws IOException {
