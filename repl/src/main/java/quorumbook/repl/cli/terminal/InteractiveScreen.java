@@ -18,10 +18,12 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
+import quorumbook.repl.cli.terminal.editor.ExternalEditor;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
+import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Status;
 import quorumbook.repl.page.look.Look;
 import quorumbook.repl.page.look.PageWriter;
@@ -39,6 +41,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final Outlet outlet;
     private final Attention attention;
     private final Pages pages;
+    private final Editors editors;
     private final CompletableFuture<Boolean> firstInput = new CompletableFuture<>();
     private volatile Supplier<Optional<RemoteCommands>> remote = Optional::empty;
     private boolean closed;
@@ -56,6 +59,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         pages = new Pages(terminal, look, flow, outlet, keys, attention, ticking);
         // Raw from the first moment to the last: what is typed meanwhile is neither echoed nor lost.
         attributesBefore = keyboard == Keyboard.COOKED ? terminal.getAttributes() : terminal.enterRawMode();
+        editors = new Editors(terminal, attributesBefore, look, ExternalEditor.of(environment));
     }
 
     /** The screen of this process; empty unless a person both reads and types. */
@@ -243,10 +247,11 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     @Override
     public EditResult edit(Path file, int line) {
-        if (look.motion() == Look.Motion.APPENDS || ticking.isTyping()) {
+        if (ticking.isTyping()) {
             return EditResult.NO_EDITOR;
         }
-        return attention.elsewhere(() -> ticking.suspended(() -> new FullScreenEditor(terminal).edit(file)));
+        return attention.elsewhere(() -> ticking.suspended(
+                () -> editors.edit(file, line, message -> showWithoutPager(Page.of(Span.plain(message))))));
     }
 
     int columns() {

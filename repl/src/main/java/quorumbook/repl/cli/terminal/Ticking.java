@@ -26,6 +26,9 @@ final class Ticking implements AutoCloseable {
     /** Work that ends before is not announced. */
     private static final Duration UNREMARKABLE = Duration.ofMillis(200);
 
+    /** A program that prints without end must not fill the heap during a long edit. */
+    private static final int MAX_WAITING_CHARACTERS = 1 << 20;
+
     private static final String SPINNER = "⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏";
 
     private final Terminal terminal;
@@ -45,7 +48,7 @@ final class Ticking implements AutoCloseable {
 
     private Size size;
     private String announced = "";
-    private boolean suspended;
+    private volatile boolean suspended;
     private int turns;
 
     /** What goes on, and since when. */
@@ -69,8 +72,9 @@ final class Ticking implements AutoCloseable {
         return bottom;
     }
 
+    /** Also while an editor has the window, so that the output of background programs waits. */
     boolean isTyping() {
-        return typing != Typing.NOBODY;
+        return typing != Typing.NOBODY || suspended;
     }
 
     /** Shows that status from now on. */
@@ -107,6 +111,9 @@ final class Ticking implements AutoCloseable {
     void above(String text) {
         synchronized (above) {
             above.append(text);
+            if (suspended && above.length() > MAX_WAITING_CHARACTERS) {
+                above.replace(0, MAX_WAITING_CHARACTERS / 2, look.words("…"));
+            }
         }
         soon();
     }

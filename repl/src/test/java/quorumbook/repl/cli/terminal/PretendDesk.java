@@ -101,9 +101,12 @@ final class PretendDesk implements Conversation {
             case "/follow" -> follow();
             case "/flood" -> flood();
             case "/ask" -> screen.show(Page.of(Span.plain("got " + screen.ask("stdin> "))));
-            case "/edit" ->
+            case "/edit" -> {
+                // Like the real command, it takes long enough for the screen to start listening for Ctrl-C.
+                pause(100);
                 screen.show(
                         Page.of(Span.plain("edited " + screen.edit(Path.of(words[1]), Integer.getInteger("line", 1)))));
+            }
             case "/happen" ->
                 new Thread(() -> {
                             pause(1500);

@@ -1,0 +1,55 @@
+package quorumbook.repl.cli.terminal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.Terminal.Signal;
+import org.jline.terminal.Terminal.SignalHandler;
+import quorumbook.labs.text.Texts;
+import quorumbook.repl.cli.terminal.editor.BuiltInEditor;
+import quorumbook.repl.cli.terminal.editor.ExternalEditor;
+import quorumbook.repl.page.Screen.EditResult;
+import quorumbook.repl.page.look.Look;
+
+/**
+ * Gives the terminal to the user's editor, or to the built-in one if there is none that starts.
+ *
+ * @param original the terminal's settings before the workbook made it raw
+ */
+record Editors(Terminal terminal, Attributes original, Look look, Optional<ExternalEditor> external) {
+    EditResult edit(Path file, int line, Consumer<String> say) {
+        try {
+            Optional<EditResult> result =
+                    external.isPresent() ? run(external.get(), file, line, say) : Optional.empty();
+            if (result.isPresent()) {
+                return result.get();
+            }
+            // A serial line, or a container that has just started, may report a window without rows.
+            boolean canShow =
+                    look.motion() == Look.Motion.REPAINTS && terminal.getRows() > 3 && terminal.getColumns() > 20;
+            return canShow ? BuiltInEditor.edit(terminal, look, file, line) : EditResult.NO_EDITOR;
+        } catch (IOException e) {
+            throw new UncheckedIOException(Texts.of("Cannot edit {0}: {1}", file, e.getMessage()), e);
+        }
+    }
+
+    private Optional<EditResult> run(ExternalEditor editor, Path file, int line, Consumer<String> say)
+            throws IOException {
+        // After an interrupted read, JLine's thread goes on reading and would take the editor's first key. A timeout
+        // stops it.
+        terminal.reader().peek(1);
+        Attributes raw = terminal.getAttributes();
+        SignalHandler onInterrupt = terminal.handle(Signal.INT, signal -> {});
+        terminal.setAttributes(original);
+        try {
+            return editor.edit(file, line, say);
+        } finally {
+            terminal.setAttributes(raw);
+            terminal.handle(Signal.INT, onInterrupt);
+        }
+    }
+}
