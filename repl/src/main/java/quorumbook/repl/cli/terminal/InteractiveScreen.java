@@ -123,7 +123,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     @Override
     public void stream(Stream stream, String text) {
-        outlet.stream(stream, Translator.current().value(text));
+        outlet.stream(stream, Translator.current().value(text), columns());
     }
 
     @Override

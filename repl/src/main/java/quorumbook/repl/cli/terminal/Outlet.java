@@ -4,6 +4,7 @@ import java.util.List;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.look.Harmless;
 import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.OutputWrapping;
 
 /** Where rows and streams enter the flow: streams made harmless, rows always on lines of their own. */
 final class Outlet {
@@ -12,6 +13,9 @@ final class Outlet {
     private final Look look;
     private final Harmless out;
     private final Harmless err;
+
+    /** Guarded by the lock of the flow. */
+    private final OutputWrapping wrapping = new OutputWrapping();
 
     Outlet(Flow flow, Ticking ticking, Look look) {
         this.flow = flow;
@@ -32,10 +36,22 @@ final class Outlet {
         }
     }
 
+    /** Erases that many rows from the top of the window, and continues there. */
+    void eraseWindow(int rows) {
+        flow.lock.lock();
+        try {
+            // Row by row, because erasing the whole window would include the status line.
+            flow.writeCode("\u001b[H\u001b[2K" + "\u001b[B\u001b[2K".repeat(rows - 1) + "\u001b[H");
+        } finally {
+            flow.lock.unlock();
+        }
+    }
+
     /** What follows begins on a line of its own, in no stream's colour. */
     void freshLine() {
         flow.lock.lock();
         try {
+            flow.write(wrapping.takeUnfinished());
             flow.writeCode(out.settle() + err.settle());
             flow.freshLine();
         } finally {
@@ -43,7 +59,7 @@ final class Outlet {
         }
     }
 
-    void stream(Screen.Stream stream, String text) {
+    void stream(Screen.Stream stream, String text, int columns) {
         Harmless filter = stream == Screen.Stream.OUT ? out : err;
         String clean;
         synchronized (filter) {
@@ -59,7 +75,8 @@ final class Outlet {
         flow.lock.lock();
         try {
             ticking.makeWay();
-            flow.write(clean);
+            boolean wraps = stream == Screen.Stream.OUT && look.motion() == Look.Motion.REPAINTS;
+            flow.write(wraps ? wrapping.pass(clean, columns) : wrapping.takeUnfinished() + clean);
         } finally {
             flow.lock.unlock();
         }

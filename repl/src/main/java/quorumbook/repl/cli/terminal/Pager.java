@@ -21,6 +21,8 @@ final class Pager {
     enum Turn {
         PAGE,
         ROW,
+        PAGE_BACK,
+        ROW_BACK,
         ENOUGH
     }
 
@@ -89,6 +91,31 @@ final class Pager {
         return last + fitting(texts(rows), last, columns, 1);
     }
 
+    /** Where the screen that ends there begins. It has at least one row, and begins with a whole step of a figure. */
+    static int startOfScreen(List<Row> rows, int end, int columns, int room) {
+        int start = startOfRow(rows, end);
+        while (start > 0) {
+            int earlier = startOfRow(rows, start);
+            int height = rows.subList(earlier, end).stream()
+                    .mapToInt(row -> heightOf(row.text(), columns))
+                    .sum();
+            if (height + rows.get(earlier).heading().size() > room) {
+                break;
+            }
+            start = earlier;
+        }
+        return start;
+    }
+
+    /** Where the row that ends there begins, with the rows that belong to it. */
+    static int startOfRow(List<Row> rows, int end) {
+        int start = Math.max(0, end - 1);
+        while (start > 0 && rows.get(start - 1).keepsWithNext()) {
+            start--;
+        }
+        return start;
+    }
+
     private static List<String> texts(List<Row> rows) {
         return rows.stream().map(Row::text).toList();
     }
@@ -112,6 +139,9 @@ final class Pager {
                 case '\r', '\n', 'j' -> {
                     return Turn.ROW;
                 }
+                case 'b' -> {
+                    return Turn.PAGE_BACK;
+                }
                 case 'q', 'Q', Keys.CTRL_C, Keys.END -> {
                     return Turn.ENOUGH;
                 }
@@ -126,7 +156,7 @@ final class Pager {
         }
     }
 
-    /** Page Down and Down turn as well; other keys with a sequence mean nothing here. */
+    /** Up, Down, Page Up and Page Down turn as well; other keys with a sequence mean nothing here. */
     private Turn sequence() {
         StringBuilder sequence = new StringBuilder();
         for (int key = keys.next(REST_OF_SEQUENCE); key >= 0; key = keys.next(REST_OF_SEQUENCE)) {
@@ -139,6 +169,8 @@ final class Pager {
             case "" -> Turn.ENOUGH;
             case "[6~" -> Turn.PAGE;
             case "[B", "OB" -> Turn.ROW;
+            case "[5~" -> Turn.PAGE_BACK;
+            case "[A", "OA" -> Turn.ROW_BACK;
             default -> turn();
         };
     }

@@ -57,19 +57,32 @@ final class Pages {
 
     private void turn(List<Row> rows, int first) {
         Pager pager = new Pager(keys);
+        int top = 0;
         int shown = first;
         while (shown < rows.size()) {
             int left = rows.size() - shown;
             Pager.Turn turn = ticking.during(
-                    new Question(flow, look.words(Texts.of("-- {0} more: Space, Enter, q --", left))), pager::turn);
+                    new Question(flow, look.words(Texts.of("-- {0} more: Space, Enter, b (back), q --", left))),
+                    pager::turn);
             if (turn == Pager.Turn.ENOUGH) {
                 outlet.print(List.of(look.words("…")));
                 return;
             }
-            shown = turn == Pager.Turn.ROW
-                    ? print(rows, shown, Pager.endOfRow(rows, shown, columns()))
-                    : showScreen(rows, shown);
+            if (turn == Pager.Turn.PAGE_BACK || turn == Pager.Turn.ROW_BACK) {
+                top = turn == Pager.Turn.ROW_BACK ? Pager.startOfRow(rows, top) : startOfScreen(rows, top);
+                outlet.eraseWindow(windowRows());
+                shown = showScreen(rows, top);
+            } else {
+                shown = turn == Pager.Turn.ROW
+                        ? print(rows, shown, Pager.endOfRow(rows, shown, columns()))
+                        : showScreen(rows, shown);
+                top = Math.max(top, startOfScreen(rows, shown));
+            }
         }
+    }
+
+    private int startOfScreen(List<Row> rows, int end) {
+        return Pager.startOfScreen(rows, end, columns(), windowRows() - 1);
     }
 
     /** Returns the first row that is not shown yet. */

@@ -31,7 +31,7 @@ final class CodeWrapping {
         List<String> lines = new ArrayList<>();
         String rest = line;
         while (Columns.of(rest) > width) {
-            Break at = lastBreak(rest, width - (isTool ? CONTINUED.length() : 0), isTool, inBlock);
+            Break at = bestBreak(rest, width - (isTool ? CONTINUED.length() : 0), isTool, inBlock);
             String prefix = at.inComment() ? margin + "// " : margin + INDENT;
             if (at.index() <= prefix.length() + INDENT.length()) {
                 break;
@@ -43,11 +43,12 @@ final class CodeWrapping {
         return lines;
     }
 
-    private record Break(int index, boolean inComment) {}
+    private record Break(int index, boolean inComment, int cost) {}
 
-    /** The last place within the width that is outside quotes; index 0 if there is none. */
-    private static Break lastBreak(String line, int width, boolean isTool, boolean inBlock) {
-        Break last = new Break(0, false);
+    /** A place within the width that is outside quotes, if possible the cheapest in the right half; index 0 if there is none. */
+    private static Break bestBreak(String line, int width, boolean isTool, boolean inBlock) {
+        Break best = new Break(0, false, 0);
+        int depth = 0;
         char quote = 0;
         boolean inComment = false;
         int first = line.stripLeading().startsWith(QUOTES) ? line.indexOf(QUOTES) + QUOTES.length() : 0;
@@ -57,12 +58,29 @@ final class CodeWrapping {
             if (!inComment && (before == '"' || before == '\'') && !isEscaped(line, at - 1)) {
                 quote = quote == 0 ? before : quote == before ? 0 : quote;
             }
+            if (quote == 0 && (before == '(' || before == ')')) {
+                depth += before == '(' ? 1 : -1;
+            }
             boolean isGap = line.charAt(at) == ' ' || (inComment && Columns.of(before) == 2);
             if (quote == 0 && (inComment || isTool ? isGap : (inBlock && isGap) || continuesJava(line, at))) {
-                last = new Break(at, inComment);
+                int cost = isTool ? costInTool(line, at) : costInJava(line, at, depth);
+                if (inComment || best.index() < width / 2 || cost <= best.cost()) {
+                    best = new Break(at, inComment, cost);
+                }
             }
         }
-        return last;
+        return best;
+    }
+
+    /** An option stays with its value. */
+    private static int costInTool(String line, int at) {
+        return line.startsWith(" --", at) ? 0 : 1;
+    }
+
+    /** Inner parentheses stay whole, and so do words that no comma or operator separates. */
+    private static int costInJava(String line, int at, int depth) {
+        boolean separates = continuesJava(line, at) || line.charAt(at - 1) == ';' || line.startsWith(" throws ", at);
+        return separates ? depth : depth + 2;
     }
 
     private static boolean isEscaped(String line, int at) {

@@ -9,7 +9,7 @@ import quorumbook.repl.page.Part;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 
-/** Sets pages: rows for a width, where prose is wrapped and what a program printed is left alone. */
+/** Sets pages: rows for a width. Code and output are wrapped only in a terminal. */
 public final class PageWriter {
     private final Look look;
 
@@ -44,9 +44,10 @@ public final class PageWriter {
         if (part instanceof Part.Verbatim verbatim) {
             Ink ink = Ink.of(verbatim.tone());
             String text = Translator.current().value(verbatim.text()).stripTrailing();
-            boolean wraps = verbatim.tone() == Tone.CODE && look.motion() != Look.Motion.APPENDS;
-            return (wraps ? CodeWrapping.of(text, width) : text)
-                    .lines()
+            if (look.motion() == Look.Motion.REPAINTS) {
+                text = verbatim.tone() == Tone.CODE ? CodeWrapping.of(text, width) : OutputWrapping.of(text, width);
+            }
+            return text.lines()
                     .map(line -> line.isEmpty() ? Row.EMPTY : Row.of(ink, look.words(Harmless.inLine(line))))
                     .toList();
         }

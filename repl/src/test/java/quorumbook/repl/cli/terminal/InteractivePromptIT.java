@@ -203,9 +203,15 @@ class InteractivePromptIT {
     void longPageIsTurnedByKeysAndAnyOtherKeyIsTyped() {
         try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
             tmux.seeRows("tree>");
-            tmux.enter("/long").seeRows("-- 99 more: Space, Enter, q --");
-            tmux.press("Enter").seeRows("-- 98 more: Space, Enter, q --");
-            tmux.press("Space").seeRows("-- 76 more: Space, Enter, q --");
+            tmux.enter("/long").seeRows("-- 99 more: Space, Enter, b (back), q --");
+            tmux.press("Enter").seeRows("-- 98 more: Space, Enter, b (back), q --");
+            tmux.press("Space").seeRows("-- 76 more: Space, Enter, b (back), q --");
+            assertThat(tmux.press("b").seeRows("line 11", "-- 98 more: Space, Enter, b (back), q --"))
+                    .contains("line 1")
+                    .doesNotContain("line 12");
+            assertThat(tmux.press("Up").seeRows("-- 99 more: Space, Enter, b (back), q --"))
+                    .startsWith("Long");
+            tmux.press("PageUp", "Space").seeRows("-- 77 more: Space, Enter, b (back), q --");
             tmux.enter("echo typed").seeRows("…", "tree> echo typed", "typed");
         }
     }
@@ -214,7 +220,7 @@ class InteractivePromptIT {
     void aNoticeWaitsForTheEndOfALongPage() {
         try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
             tmux.seeRows("tree>");
-            tmux.enter("/happen notified").enter("/long").seeRows("-- 99 more: Space, Enter, q --");
+            tmux.enter("/happen notified").enter("/long").seeRows("-- 99 more: Space, Enter, b (back), q --");
             tmux.see("the status that follows the notice", has("zk1 notified"));
             tmux.press("q")
                     .see(

@@ -43,7 +43,7 @@ class KilledPromptIT {
         assumeTrue(Tmux.isInstalled(), "tmux is not installed: no server was killed in a terminal");
         try (Tmux tmux = Tmux.workbook(folder, RuntimeChoice.PROCESSES)) {
             see(tmux, "first-steps> ");
-            see(tmux.enter("/goto first-start"), "more: Space, Enter, q");
+            see(tmux.enter("/goto first-start"), "more: Space, Enter, b (back), q");
             see(tmux.press("q"), "first-start> ");
             seeStatus(tmux, "zk1 down", "zk5 down");
             // Without zk2 there are still three of five, a majority.

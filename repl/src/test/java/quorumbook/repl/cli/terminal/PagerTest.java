@@ -40,6 +40,14 @@ class PagerTest {
         assertThat(Pager.endOfScreen(steps(2, 30), 0, 80, 22)).isEqualTo(22);
     }
 
+    @Test
+    void goingBackStopsAtWholeStepsAndAtTheTop() {
+        assertThat(Pager.startOfScreen(steps(10, 7), 42, 80, 22)).isEqualTo(21);
+        assertThat(Pager.startOfRow(steps(10, 7), 42)).isEqualTo(35);
+        assertThat(Pager.startOfScreen(steps(3, 30), 60, 80, 22)).isEqualTo(30);
+        assertThat(Pager.startOfScreen(steps(10, 7), 0, 80, 22)).isZero();
+    }
+
     private static List<Row> steps(int count, int height) {
         return IntStream.rangeClosed(1, count * height)
                 .mapToObj(row -> new Row(List.of(new Run(Ink.PLAIN, "row")), row % height != 0, List.of()))

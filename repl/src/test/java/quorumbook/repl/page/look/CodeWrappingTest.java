@@ -13,9 +13,17 @@ class CodeWrappingTest {
         assertThat(CodeWrapping.of("// one two three four five six", 22))
                 .isEqualTo("// one two three four\n// five six");
         assertThat(CodeWrapping.of("kafka-topics --topic 'a b c' --list", 26))
-                .isEqualTo("kafka-topics --topic \\\n    'a b c' --list");
+                .isEqualTo("kafka-topics \\\n    --topic 'a b c' --list");
         assertThat(CodeWrapping.of("zk.create(path, \"a, b, c\", acl)", 22))
                 .isEqualTo("zk.create(path,\n    \"a, b, c\", acl)");
+    }
+
+    @Test
+    void theParametersOfALambdaStayTogether() {
+        for (int width = 30; width < 46; width++) {
+            assertThat(CodeWrapping.of("  send(record(topic, \"hello\"), (stored, error) ->", width))
+                    .isEqualTo("  send(record(topic, \"hello\"),\n      (stored, error) ->");
+        }
     }
 
     @Test

@@ -1,0 +1,67 @@
+package quorumbook.repl.page.look;
+
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Breaks long log entries and the lines of {@code kafka-topics --describe} between their fields. All other output is left to the
+ * terminal, so that data can be copied from the screen unchanged. An instance wraps one stream.
+ */
+public final class OutputWrapping {
+    private static final String INDENT = "    ";
+    private static final Pattern TOPIC = Pattern.compile("\t?Topic: ");
+    private static final Pattern AFTER_TOPIC_FIELD = Pattern.compile("(?<=\t)|(?<=,)(?=[\\w.]+=)");
+    private static final Pattern LOG_ENTRY =
+            Pattern.compile("\\[?(?:[\\d-]{10}[ T])?\\d\\d:\\d\\d:\\d\\d.{0,30}?\\b(?:DEBUG|INFO|WARN|ERROR|FATAL)\\b");
+    private static final Pattern AFTER_WORD = Pattern.compile("(?<= )(?! )");
+
+    private String unfinished = "";
+
+    /** The next piece of the stream. The tool prints a topic field by field, so such a line waits for its end. */
+    public String pass(String chunk, int width) {
+        String text = takeUnfinished() + chunk;
+        int end = text.lastIndexOf('\n') + 1;
+        String lines = of(text.substring(0, end), width);
+        String rest = text.substring(end);
+        if (TOPIC.matcher(rest).lookingAt()) {
+            unfinished = rest;
+            return lines;
+        }
+        return lines + rest;
+    }
+
+    /** The line that waits for its end; forgotten here. */
+    public String takeUnfinished() {
+        String text = unfinished;
+        unfinished = "";
+        return text;
+    }
+
+    static String of(String text, int width) {
+        return Arrays.stream(text.split("\n", -1))
+                .map(line -> wrapped(line, width))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String wrapped(String line, int width) {
+        if (TOPIC.matcher(line).lookingAt()) {
+            return filled(AFTER_TOPIC_FIELD.split(line), width);
+        }
+        return LOG_ENTRY.matcher(line).lookingAt() ? filled(AFTER_WORD.split(line), width) : line;
+    }
+
+    private static String filled(String[] fields, int width) {
+        StringBuilder rows = new StringBuilder();
+        String row = "";
+        for (String each : fields) {
+            String field = each.replace("\t", "  ");
+            if (!row.isBlank() && Columns.ofPainted(row + field.stripTrailing()) > width) {
+                rows.append(row.stripTrailing()).append('\n');
+                row = INDENT;
+            }
+            row += field;
+        }
+        return rows + row.stripTrailing();
+    }
+}
