@@ -73,7 +73,7 @@ final class Braces {
                 char each = line.code().charAt(at);
                 if (each == '{') {
                     open.push(new Block(statement, line));
-                } else if (each == '}' && open.poll() == null) {
+                } else if (each == '}' && (open.isEmpty() || (goesOnAfter(open.pop(), line, at) && !lacksClosing))) {
                     return unopened(line, at);
                 }
             }
@@ -86,6 +86,14 @@ final class Braces {
                 Texts.of(
                         "The block of \"{0}\" is not closed. Its } probably belongs after this line.",
                         source.substring(opening.start(), opening.end())));
+    }
+
+    /** Whether the next line is still indented as the body of a block that closes at the end of this line. */
+    private boolean goesOnAfter(Block closed, Line line, int at) {
+        int next = lines.indexOf(line) + 1;
+        return at == line.code().length() - 1
+                && next < lines.size()
+                && lines.get(next).indent() > closed.opening().indent();
     }
 
     private boolean leavesBlock(Line previous, Line line) {

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.lang.model.element.Modifier;
 import quorumbook.labs.text.Texts;
-import quorumbook.lessons.Nearest;
 import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.input.Language;
 
 /**
  * The explanation and the repair for an error that beginners often get. javac's diagnostic code selects them. Its API does not give a
@@ -24,6 +24,8 @@ import quorumbook.repl.engine.result.CompileProblem;
  */
 record CommonMistakes(CompileProblem problem, String source) {
     private static final int MAX_OVERLOADS = 3;
+    private static final String STAT_IS_NO_BOOLEAN =
+            "exists returns a Stat, or null if there is no such znode. Compare its result with null.";
 
     Optional<String> advice() {
         String code = problem.code();
@@ -31,6 +33,9 @@ record CommonMistakes(CompileProblem problem, String source) {
             return problem.isInAnImport()
                     ? Optional.empty()
                     : problem.unresolvedName().flatMap(this::unresolved);
+        }
+        if (problem.isSyntaxError()) {
+            return syntax();
         }
         if (code.startsWith("unreported.exception")) {
             return Optional.of(checkedException());
@@ -68,28 +73,53 @@ record CommonMistakes(CompileProblem problem, String source) {
             case "foreach.not.applicable.to.type" ->
                 found("found:.*(Map)<")
                         .flatMap(any -> say("Loop over the entries of the map: for (var entry : map.entrySet())"));
-            case "unclosed.char.lit" -> say("A string needs double quotes. Single quotes are for one character.");
+            case "report.access" ->
+                found("^(\\w+)\\s")
+                        .flatMap(field ->
+                                found("\\s([\\w.]+)$").flatMap(owner -> LibraryNames.memberMeant(owner, field)));
+            case "operator.cant.be.applied" -> found("\\.(Stat)\\s").flatMap(any -> say(STAT_IS_NO_BOOLEAN));
+            case "missing.meth.body.or.decl.abstract" ->
+                say("Remove the semicolon after the method's header, and write its body in braces.");
+            case "abstract.cant.be.instantiated" ->
+                found("^java\\.util\\.(List|Map|Set)\\s")
+                        .flatMap(type -> say("Did you mean {0}?", (type.equals("List") ? "Array" : "Hash") + type));
             default -> Optional.empty();
         };
+    }
+
+    /** The parser's codes only say which token it expected, so the line decides. */
+    private Optional<String> syntax() {
+        String line = problem.lineText().strip();
+        if (problem.code().equals("unclosed.char.lit")) {
+            return say("A string needs double quotes. Single quotes are for one character.");
+        }
+        if (Language.of(line) == Language.ZK || Language.of(line) == Language.KAFKA) {
+            return say("This is a command, which cannot be part of Java code. Call a method of the client instead.");
+        }
+        if (line.matches("(?!(?:for|catch|try|if|while|switch)\\b)\\w+\\(\\w+\\s\\w.*\\)[\\w\\s,]*\\{")) {
+            return say("A method needs a return type before its name. Write void if it returns nothing.");
+        }
+        boolean isHeader = line.matches("(?!(?:new|else|return)\\b)[\\w<>\\[\\],\\s]+\\s\\w+\\(.*\\)[\\w\\s,]*\\{");
+        return isHeader
+                        && problem.line() > 1
+                        && problem.column() <= problem.lineText().indexOf('(') + 1
+                ? say("A method cannot be declared inside another. Move it below the closing brace of the outer one.")
+                : Optional.empty();
     }
 
     private Optional<String> unresolved(String name) {
         Optional<String> owner = found("location:.*?\\s((?:javax?|org)\\.[\\w.]+)");
         if (owner.isPresent()) {
-            List<String> members = LibraryNames.members(owner.get());
-            return members.stream()
-                    .filter(each -> each.equalsIgnoreCase(name)
-                            || ("get" + each).equalsIgnoreCase(name)
-                            || each.equalsIgnoreCase("get" + name))
-                    .findFirst()
-                    .or(() -> Nearest.of(name, members).stream().findFirst())
-                    .flatMap(meant -> !meant.equals(name)
-                            ? say("Did you mean {0}?", meant)
-                            : found("symbol:\\s+(variable)").flatMap(any -> say("Did you mean {0}?", name + "()")))
-                    .or(() -> LibraryNames.advice(name));
+            return LibraryNames.memberMeant(owner.get(), name).or(() -> LibraryNames.advice(name));
         }
         if (found("location:\\s(variable)").isPresent()) {
             return Optional.empty();
+        }
+        if (found("symbol:\\s+method\\s([A-Z])").isPresent()) {
+            return say("To create an object, write new before {0}.", name);
+        }
+        if (found("symbol:\\s+class\\s([a-z])").isPresent()) {
+            return say("The name of a class begins with a capital letter, as String does.");
         }
         if (name.equals("producer") || name.equals("consumer")) {
             return found("symbol:\\s+(variable)")
@@ -128,7 +158,7 @@ record CommonMistakes(CompileProblem problem, String source) {
     }
 
     private static String tryCatch() {
-        return "try { ... } catch (Exception e) { e.printStackTrace(); }";
+        return "try { ... } catch (Exception ex) { ex.printStackTrace(); }";
     }
 
     private static boolean mayImplement(MethodTree method, List<Tree> around) {
@@ -182,6 +212,10 @@ record CommonMistakes(CompileProblem problem, String source) {
     }
 
     private Optional<String> conversion() {
+        if (problem.message().contains("parameter types in lambda")
+                && problem.lineText().contains(".send(")) {
+            return say("The callback of send has two parameters: (metadata, error) -> { ... }");
+        }
         return found(problem.summary(), "(\\S+\\scannot\\sbe\\sconverted\\sto\\s[\\w\\[\\]]+)")
                 .map(types -> types.replaceFirst("[<\\s].*\\s", ">"))
                 .flatMap(types -> switch (types) {
@@ -193,8 +227,10 @@ record CommonMistakes(CompileProblem problem, String source) {
                     case "int>String", "long>String" -> convert("String.valueOf(number)");
                     case "Stat>int" -> convert("stat.getVersion()");
                     case "ConsumerRecord>String" -> convert("record.value()");
-                    case "Stat>boolean" ->
-                        say("exists returns a Stat, or null if there is no such znode. Compare its result with null.");
+                    case "Stat>boolean" -> say(STAT_IS_NO_BOOLEAN);
+                    case "Object>String" ->
+                        say(
+                                "A type may lack its type arguments. Write ConsumerRecord<String, String> or List<String>, for example.");
                     case "String>ProducerRecord" ->
                         say("send takes a record: {0}", "producer.send(new ProducerRecord<>(topic, key, value));");
                     case "Future>RecordMetadata" ->
@@ -205,6 +241,9 @@ record CommonMistakes(CompileProblem problem, String source) {
 
     /** The shortest ones, since a client's longer overloads are mostly its asynchronous forms. */
     private Optional<String> overloads() {
+        if (problem.summary().contains("subscribe(String")) {
+            return convert("List.of(topic)");
+        }
         List<String> forms = Pattern.compile("(\\w+\\(.*\\))\\sis\\snot\\sapplicable")
                 .matcher(problem.message())
                 .results()
@@ -214,9 +253,11 @@ record CommonMistakes(CompileProblem problem, String source) {
                         each -> each.chars().filter(c -> c == ',').count()))
                 .limit(MAX_OVERLOADS)
                 .toList();
-        return forms.isEmpty()
+        // JShell's wrapper class, which is the type of a misplaced "this", has an empty name. That error has its own
+        // advice.
+        return forms.isEmpty() || problem.summary().contains(",,")
                 ? Optional.empty()
-                : say("The arguments must fit one of its forms, such as {0}.", Texts.join("; ", forms));
+                : say("The arguments must fit one of its forms, such as {0}.", Texts.join(" or ", forms));
     }
 
     private List<Tree> around() {

@@ -2,9 +2,11 @@ package quorumbook.repl.engine.advice;
 
 import java.lang.reflect.Member;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
+import quorumbook.lessons.Nearest;
 
 /** Looks up what the learner may have meant in the JDK and the clients, which this JVM has too. It initializes no class. */
 final class LibraryNames {
@@ -62,8 +64,23 @@ final class LibraryNames {
                         .findFirst());
     }
 
+    /** Suggests a public member of that class for one that it does not have. */
+    static Optional<String> memberMeant(String className, String written) {
+        List<String> members = members(className);
+        return members.stream()
+                .filter(each -> property(each).equals(property(written)))
+                .findFirst()
+                .or(() -> Nearest.of(written, members).stream().findFirst())
+                .map(meant -> Texts.of("Did you mean {0}?", meant.equals(written) ? meant + "()" : meant));
+    }
+
+    /** The same for {@code value} and {@code getValue}, and for the three usual words for a size. */
+    private static String property(String member) {
+        return member.toLowerCase(Locale.ROOT).replaceFirst("^get", "").replaceFirst("^(?:length|count)$", "size");
+    }
+
     /** The names of the public methods, fields and nested classes. */
-    static List<String> members(String className) {
+    private static List<String> members(String className) {
         try {
             return load(className).stream()
                     .flatMap(type -> Stream.concat(

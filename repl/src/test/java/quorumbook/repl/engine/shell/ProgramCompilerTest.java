@@ -70,6 +70,8 @@ final class ProgramCompilerTest {
             zk.setData(p, p, -1);                                          | text.getBytes(
             String s = zk.getData(p, false, null);                         | new String(bytes
             if (zk.exists(p, false)) {}                                    | with null
+            zk get /a                                                      | This is a command
+            int v = new Stat().version;                                    | Did you mean getVersion?
             producer.flush();                                              | var producer = producer();
             consumer(p).poll(50);                                          | poll(Duration.ofMillis(50))
             """)
@@ -91,6 +93,7 @@ final class ProgramCompilerTest {
         "5, {, '', 5",
         "3, {, '', 3",
         "12, }, }}, 12",
+        "10, ;, ;}, 10",
         "6, ;, '', 6",
         "15, 'e\"', e, 15"
     })
