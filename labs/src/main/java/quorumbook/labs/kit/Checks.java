@@ -28,7 +28,7 @@ public final class Checks {
     /** Ends the check as failed if the last trial called something that the learner has not defined. */
     public static void requireCallable(Evidence evidence, String signatures) {
         whyNotCallable(evidence.lastTrial()).ifPresent(why -> {
-            throw stopWith(evidence.expected(RequiredMethods.CALLABLE, signatures)
+            throw stopWith(evidence.expected("the lab can call {0}", signatures)
                     .see("/edit")
                     .at(why)
                     .actual("{0}", why.value()));

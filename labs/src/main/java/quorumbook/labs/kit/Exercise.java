@@ -65,6 +65,13 @@ public abstract class Exercise implements Lab {
         return derivedChecks;
     }
 
+    /** Those of the first claim that has any. The program can be checked without the methods of a later one. */
+    final Optional<String> firstSignatures() {
+        return definition.claims.stream()
+                .flatMap(claim -> claim.signatures().stream())
+                .findFirst();
+    }
+
     /** @param id {@code track/name}, which is also the path of the lesson and of the answers */
     protected static Builder named(String id) {
         return new Builder(LabId.of(id));
