@@ -324,3 +324,10 @@
     A client uses `bootstrap.servers` only to get the cluster's metadata. It then connects to the addresses in each
     broker's `advertised.listeners`, so those must work from the client's machine. `listeners` is where the broker binds
     its sockets.
+
+- terms: [effectively final]
+  messages: ["must be final or effectively final"]
+  lesson: kafka/acks
+  text: >-
+    A lambda can use only local variables that are assigned once. Copy a loop's counter into a new variable before the
+    lambda, and use the copy. To change a value from a callback, keep it in an `AtomicInteger` or `AtomicReference`.

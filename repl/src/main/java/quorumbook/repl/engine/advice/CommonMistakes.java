@@ -192,7 +192,8 @@ record CommonMistakes(CompileProblem problem, String source) {
         }
         return problem.lineText().matches(".*synchronized\\s*\\(\\s*this.*")
                 ? say(
-                        "A method outside a class has no \"this\". Declare \"Object lock = new Object();\" above the method, and write synchronized (lock).")
+                        "A method outside a class has no \"this\". Write synchronized (lock), and add this line above the method: {0}",
+                        "Object lock = new Object();")
                 : say(
                         "A method outside a class has no \"this\", and neither has a lambda in it. A callback that passes itself on must be an anonymous class, such as new Watcher() { ... }.");
     }
@@ -257,7 +258,7 @@ record CommonMistakes(CompileProblem problem, String source) {
         // advice.
         return forms.isEmpty() || problem.summary().contains(",,")
                 ? Optional.empty()
-                : say("The arguments must fit one of its forms, such as {0}.", Texts.join(" or ", forms));
+                : say("The arguments must fit one of its forms, such as {0}.", String.join("; ", forms));
     }
 
     private List<Tree> around() {

@@ -4,7 +4,8 @@
  * quorumbook.repl.engine.shell.Shell}.
  *
  * <p>Runs in the workbook, or in a compiler JVM for an untrusted submission. One thread at a time may use a shell,
- * which {@code LearnerJava}'s lock ensures. The caller of {@code Shell.open} closes it.
+ * which {@code LearnerJava}'s lock ensures. The caller of {@code Shell.open} closes it. The shells of a
+ * {@code ProgramCompiler} have a thread of their own, and its factory closes them.
  */
 @NullMarked
 package quorumbook.repl.engine.shell;
