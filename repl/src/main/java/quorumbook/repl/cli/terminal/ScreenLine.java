@@ -1,6 +1,9 @@
 package quorumbook.repl.cli.terminal;
 
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jline.keymap.KeyMap;
@@ -46,6 +49,28 @@ class ScreenLine extends LineReaderImpl implements Typing, TypedInput {
         option(Option.DISABLE_EVENT_EXPANSION, true);
         option(Option.COMPLETE_MATCHER_TYPO, false);
         option(Option.HISTORY_REDUCE_BLANKS, false);
+        bindCursorKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
+    }
+
+    /** JLine binds only what terminfo lists, and {@code TERM} often names another terminal than the real one. */
+    private static void bindCursorKeys(KeyMap<Binding> keys) {
+        Map.of(
+                        BEGINNING_OF_LINE,
+                        List.of("[H", "OH", "[1~", "[7~"),
+                        END_OF_LINE,
+                        List.of("[F", "OF", "[4~", "[8~"),
+                        DELETE_CHAR,
+                        List.of("[3~"),
+                        UP_LINE_OR_SEARCH,
+                        List.of("[A", "OA"),
+                        DOWN_LINE_OR_SEARCH,
+                        List.of("[B", "OB"),
+                        FORWARD_CHAR,
+                        List.of("[C", "OC"),
+                        BACKWARD_CHAR,
+                        List.of("[D", "OD"))
+                .forEach((widget, codes) ->
+                        codes.forEach(code -> keys.bind(new Reference(widget), KeyMap.esc() + code)));
     }
 
     @Override

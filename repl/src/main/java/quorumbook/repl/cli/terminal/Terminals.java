@@ -38,21 +38,35 @@ final class Terminals {
             if (!provider.isSystemStream(SystemStream.Input) || !provider.isSystemStream(SystemStream.Output)) {
                 return Optional.empty();
             }
-            String type = environment.getOrDefault("TERM", "");
-            // Else JLine starts infocmp, which is a fifth of the time to the prompt.
-            String capabilities = InfoCmp.getDefaultInfoCmp(SAME_CAPABILITIES.getOrDefault(type, type));
-            if (capabilities != null) {
-                InfoCmp.setLoadedInfoCmp(type, capabilities);
-            }
             // Else JLine reports one Ctrl-C twice, as a signal and as a key.
             System.setProperty(TerminalBuilder.PROP_SOFTWARE_SIGNALS, "false");
             // JLine's own dumb terminal knows no signals; ours is an ordinary one that is never told to do anything.
-            String wanted = isDumb(environment) || type.isEmpty() ? "ansi" : type;
+            String wanted = isDumb(environment) ? "ansi" : knownType(environment.getOrDefault("TERM", ""));
             return Optional.of(OSUtils.IS_WINDOWS ? built(provider, wanted) : opened(provider, wanted));
         } catch (IOException | IllegalStateException | LinkageError e) {
             LoggerFactory.getLogger(Terminals.class).warn("no line editing here: {}", e.toString());
             return Optional.empty();
         }
+    }
+
+    /** A terminal that this machine has no description of is usually a new one, and those all imitate xterm. */
+    static String knownType(String type) {
+        // Else JLine starts infocmp, which is a fifth of the time to the prompt.
+        String capabilities = InfoCmp.getDefaultInfoCmp(SAME_CAPABILITIES.getOrDefault(type, type));
+        if (capabilities != null) {
+            InfoCmp.setLoadedInfoCmp(type, capabilities);
+            return type;
+        }
+        try {
+            if (!type.isEmpty() && InfoCmp.getInfoCmp(type) != null) {
+                return type;
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LoggerFactory.getLogger(Terminals.class).debug("There is no terminfo for {}.", type, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return knownType("xterm-256color");
     }
 
     private static Terminal built(TerminalProvider provider, String type) throws IOException {

@@ -11,4 +11,10 @@ class TerminalsTest {
     void theTerminalHasTheEncodingOfTheLocaleOrElseUtf8(String ofTheLocale, String used) {
         assertThat(Terminals.encoding(ofTheLocale).name()).isEqualTo(used);
     }
+
+    @ParameterizedTest
+    @CsvSource({"xterm-of-tomorrow, xterm-256color", "'', xterm-256color", "tmux, tmux", "rxvt, rxvt"})
+    void aTerminalWithoutTerminfoIsTakenForXterm(String term, String used) {
+        assertThat(Terminals.knownType(term)).isEqualTo(used);
+    }
 }
