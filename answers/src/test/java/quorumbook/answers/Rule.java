@@ -269,6 +269,9 @@ enum Rule {
                     // runs vm_stat, since the JDK tells only macOS's wholly unused memory
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.runtime.Room")
+                    // runs quota, since the JDK tells only the free space of a whole disk
+                    .and()
+                    .doNotHaveFullyQualifiedName("quorumbook.labs.machine.DiskSpace")
                     // opens the live page in the user's browser
                     .and()
                     .doNotHaveFullyQualifiedName("quorumbook.repl.workbook.web.BrowserLauncher")

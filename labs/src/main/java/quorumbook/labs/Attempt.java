@@ -20,6 +20,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.SteadyClock;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.observe.MetadataLog;
 import quorumbook.labs.text.Texts;
 
@@ -196,6 +197,23 @@ public final class Attempt implements AutoCloseable {
     /** Looks and judges. Whatever goes wrong on our side makes verdicts unknown, never a fail and never a pass. */
     public Report check() throws InterruptedException {
         CleanUp.awaitLatest(bench);
+        Shortages shortages = new Shortages(cluster());
+        Optional<Shortage> foreseen = shortages.before(lab);
+        if (foreseen.isPresent()) {
+            return unjudged(bench.history(), foreseen.get());
+        }
+        Report report = runTrial();
+        return shortages
+                .after(report)
+                .map(shortage -> unjudged(report.history(), shortage))
+                .orElse(report);
+    }
+
+    private Report unjudged(History history, Shortage shortage) {
+        return Report.of(lab, Shortages.noted(history, bench.clock().instant(), shortage));
+    }
+
+    private Report runTrial() throws InterruptedException {
         try {
             return Report.of(lab, lab.trial(bench));
         } catch (InterruptedException e) {

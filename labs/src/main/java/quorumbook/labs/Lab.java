@@ -53,6 +53,16 @@ public interface Lab {
         return TRAFFIC_MEGABYTES;
     }
 
+    /** The space that the trial needs on the servers' disk, if it is more than a few megabytes. With less, it is not run. */
+    default int diskMegabytes() {
+        return 0;
+    }
+
+    /** The same for the files and connections that the trial has open at once. */
+    default int openFiles() {
+        return 0;
+    }
+
     /**
      * The least time that an attempt takes.
      *

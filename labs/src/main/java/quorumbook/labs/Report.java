@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
@@ -25,8 +26,9 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
         Map<String, Judged> said = new HashMap<>();
         List<Judged> judged = new ArrayList<>();
         History evidence = history.withoutOutput();
+        Optional<Verdict> shortage = Shortages.verdictIn(evidence);
         for (Check check : lab.checksFor(evidence)) {
-            Judged next = new Judged(check, judge(check, evidence, said));
+            Judged next = new Judged(check, shortage.orElseGet(() -> judge(check, evidence, said)));
             said.put(check.id(), next);
             judged.add(next);
         }

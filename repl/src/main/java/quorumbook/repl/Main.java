@@ -3,11 +3,11 @@ package quorumbook.repl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.machine.FixedLocale;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.cli.Prompt;
 import quorumbook.repl.cli.Quorumbook;
@@ -29,8 +29,7 @@ public final class Main {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         // The JVM would exit with 1 for an uncaught error, and that code means that a check has failed.
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> crashed(failure));
-        // Exercises format names and addresses with %d, which gives other digits in an Arabic or Persian locale.
-        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        FixedLocale.applyToThisJvm();
         System.exit(run(arguments));
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Folders;
+import quorumbook.labs.machine.Resources;
 import quorumbook.repl.cli.terminal.MadeTerminal;
 import quorumbook.repl.cli.terminal.NativeLibrary;
 import quorumbook.repl.engine.launch.TrainingRun;
@@ -56,12 +57,18 @@ final class Training {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int UNTRAINED = 4;
 
+    /** The launcher tries again at its next start. */
+    private static final int NO_ROOM = 5;
+
     private Training() {}
 
     static int run(List<String> trainee) throws IOException, InterruptedException {
         LearnerArchive archive = LearnerArchive.ofThisStart()
                 .orElseThrow(
                         () -> new ClusterException("Only the launcher ./quorumbook can say where an archive goes."));
+        if (!Resources.of(archive.place().resolveSibling("")).allowArchives()) {
+            return NO_ROOM;
+        }
         archive.make();
         ToolsArchive.make(Places.ofThisUser().home());
         // Always the same, so that what a killed training has left goes with the next.

@@ -5,6 +5,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
 /** Logs the exceptions that may be bugs in Quorumbook, with their stack traces. */
@@ -31,10 +33,13 @@ public final class Unexpected {
         return Texts.of("That went wrong on our side: {0}. {1}", failure, logged(failure));
     }
 
-    /** Logs the failure, and returns the sentence that asks for a bug report. */
+    /** Logs the failure, and returns the sentence that asks for a bug report, unless the machine has run out of something. */
     public static String logged(Throwable failure) {
         log("An unexpected exception was caught.", failure);
-        return Texts.of("Please report it, and attach the log {0}.", logFile());
+        return Resources.withoutDisk()
+                .causeOf(failure)
+                .map(Shortage::message)
+                .orElseGet(() -> Texts.of("Please report it, and attach the log {0}.", logFile()));
     }
 
     /** Like {@link #logged}, for a verdict or a result. See {@link #logNameFor}. */

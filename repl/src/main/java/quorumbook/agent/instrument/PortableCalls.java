@@ -1,6 +1,8 @@
 package quorumbook.agent.instrument;
 
 import java.lang.management.RuntimeMXBean;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
@@ -22,6 +24,15 @@ public final class PortableCalls {
     /** The name is {@code pid@host}. */
     public static String getName(RuntimeMXBean runtime) {
         return runtime.getName().replaceFirst("^\\d+", Long.toString(getPid(runtime)));
+    }
+
+    /** In a sandbox it never fails, but many machines cannot resolve their own name. */
+    public static InetAddress getLocalHost() {
+        try {
+            return InetAddress.getLocalHost();
+        } catch (UnknownHostException e) {
+            return InetAddress.getLoopbackAddress();
+        }
     }
 
     /** The default algorithm is in the module {@code jdk.random}, which a JRE may lack. */

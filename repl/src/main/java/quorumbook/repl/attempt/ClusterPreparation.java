@@ -14,6 +14,7 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.machine.Resources;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.Screen;
 
@@ -124,6 +125,6 @@ final class ClusterPreparation {
     private static String sentence(Throwable failure) {
         String why =
                 failure instanceof ClusterException ? String.valueOf(failure.getMessage()) : String.valueOf(failure);
-        return Texts.of("{0} /retry tries again.", why);
+        return Texts.of("{0} /retry tries again.", Resources.explained(why));
     }
 }

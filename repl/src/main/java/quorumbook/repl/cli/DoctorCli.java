@@ -89,6 +89,10 @@ final class DoctorCli implements Callable<Integer> {
                     Span.good("Labs can run here, with servers as "
                             + chosen.backend().name() + ". "),
                     Span.plain(chosen.why()));
+            if (machine.stream()
+                    .anyMatch(each -> each.subject().equals(Machine.LIMITS) && each.level() != Level.GOOD)) {
+                page.line(Span.warning("Some labs will fail until the limits above are raised."));
+            }
             return 0;
         } catch (ClusterException e) {
             page.line(Span.bad(String.valueOf(e.getMessage())));

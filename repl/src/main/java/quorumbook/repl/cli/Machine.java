@@ -7,31 +7,54 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import quorumbook.labs.cluster.Finding;
 import quorumbook.labs.cluster.Finding.Level;
+import quorumbook.labs.io.LockFile;
+import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.Resource;
+import quorumbook.labs.machine.Resources;
 import quorumbook.repl.file.Places;
 
 /** What doctor finds of the machine itself: the JDK, the memory, the folders, the terminal. */
 final class Machine {
-    private static final long ENOUGH_MEMORY = 2L << 30;
-    private static final long ENOUGH_DISK = 1L << 30;
+    static final String LIMITS = "limits";
+
     private static final int REFUSAL_MILLIS = 3_000;
 
     private Machine() {}
 
     static List<Finding> examine(Places folders) {
-        return List.of(
+        List<Finding> findings = new ArrayList<>(List.of(
                 jdk(),
                 memory(),
                 folder("data folder", folders.data(), Level.NOTE, "your progress is not kept", "QUORUMBOOK_DATA"),
-                folder("state folder", folders.state(), Level.BAD, "servers need it", "QUORUMBOOK_STATE"),
-                ports(),
-                terminal());
+                folder("state folder", folders.state(), Level.BAD, "servers need it", "QUORUMBOOK_STATE")));
+        findings.addAll(limits(folders.state()));
+        findings.addAll(List.of(ports(), terminal()));
+        return findings;
+    }
+
+    /** None of them stops every lab. */
+    private static List<Finding> limits(Path state) {
+        Resources resources = Resources.of(state);
+        List<Finding> findings = Stream.concat(
+                        Stream.of(Resource.values()).map(resources::lack), Stream.of(NativeCodecs.problem(state)))
+                .flatMap(Optional::stream)
+                .map(shortage -> new Finding(Level.NOTE, LIMITS, shortage.problem(), shortage.remedy()))
+                .toList();
+        return findings.isEmpty()
+                ? List.of(new Finding(Level.GOOD, LIMITS, "enough space, open files and threads", ""))
+                : findings;
     }
 
     private static Finding jdk() {
@@ -49,7 +72,7 @@ final class Machine {
             long free = system.getFreeMemorySize();
             long total = system.getTotalMemorySize();
             String found = megabytes(total) + " in all, " + megabytes(free) + " unused";
-            return total >= ENOUGH_MEMORY
+            return total >> 20 >= Resource.MEMORY.recommended()
                     ? new Finding(Level.GOOD, "memory", found, "")
                     : new Finding(
                             Level.NOTE,
@@ -70,15 +93,18 @@ final class Machine {
         try {
             Files.createDirectories(folder);
             Path probe = Files.createTempFile(folder, "doctor", "");
-            Files.delete(probe);
+            try (FileChannel channel =
+                    FileChannel.open(probe, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+                channel.write(ByteBuffer.allocate(1));
+                if (!LockFile.lockIfSupported(channel)) {
+                    String remedy = without == Level.BAD
+                            ? "Set " + variable + " to a folder on a local disk."
+                            : "Open only one workbook at a time.";
+                    return new Finding(without, subject, folder + " has no file locks", remedy);
+                }
+            }
             long free = Files.getFileStore(folder).getUsableSpace();
-            return free >= ENOUGH_DISK
-                    ? new Finding(Level.GOOD, subject, folder + ", " + megabytes(free) + " free", "")
-                    : new Finding(
-                            Level.NOTE,
-                            subject,
-                            folder + ", only " + megabytes(free) + " free",
-                            "Free some space there.");
+            return new Finding(Level.GOOD, subject, folder + ", " + megabytes(free) + " free", "");
         } catch (IOException e) {
             return new Finding(
                     without,
@@ -128,13 +154,13 @@ final class Machine {
                     "standard input or output is not a terminal",
                     "The prompt wants one: type ./quorumbook without pipes. Commands such as check do without.");
         }
-        return term.isBlank() || term.equals("dumb")
+        return term.equals("dumb")
                 ? new Finding(
                         Level.NOTE,
                         "terminal",
                         "TERM is '" + term + "': no colours, no status line",
                         "If yours can do more, say which it is, such as TERM=xterm-256color.")
-                : new Finding(Level.GOOD, "terminal", term, "");
+                : new Finding(Level.GOOD, "terminal", term.isBlank() ? "taken for xterm" : term, "");
     }
 
     private static String megabytes(long bytes) {

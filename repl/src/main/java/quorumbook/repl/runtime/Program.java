@@ -24,6 +24,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.compiler.CompilerPool;
@@ -64,6 +65,7 @@ public final class Program implements AutoCloseable {
     /** Begins; whatever ends the JVM short of SIGKILL closes it too. */
     public static Program begin(Places places, RuntimeChoice choice) {
         Program program = new Program(places, choice, Run.begin(places.state()));
+        NativeCodecs.unpackInto(program.run.folder());
         Runtime.getRuntime().addShutdownHook(new Thread(program::close, "quorumbook-closing"));
         return program;
     }
@@ -251,6 +253,7 @@ public final class Program implements AutoCloseable {
         stations.forEach(Station::close);
         brokers.forEach(StandaloneBroker::close);
         mainStation.close();
+        NativeCodecs.stopUsing(run.folder());
         run.close();
         remove(run.folder());
     }

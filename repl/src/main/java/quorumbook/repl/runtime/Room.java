@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.machine.Resources;
 
-/** Whether the machine has the memory for servers that nobody needs yet. */
+/** Whether the machine has the memory and the threads for servers that nobody needs yet. */
 final class Room {
     private static final long LEFT_FREE = 512L << 20;
     private static final long OF_A_ZOOKEEPER_SERVER = 110L << 20;
@@ -29,7 +30,9 @@ final class Room {
 
     static boolean isThereFor(ClusterSpec shape) {
         OptionalLong available = available();
-        return available.isPresent() && available.getAsLong() >= LEFT_FREE + need(shape);
+        return available.isPresent()
+                && available.getAsLong() >= LEFT_FREE + need(shape)
+                && Resources.withoutDisk().allowExtraServers();
     }
 
     private static long need(ClusterSpec shape) {

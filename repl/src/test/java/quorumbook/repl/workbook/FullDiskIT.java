@@ -110,11 +110,11 @@ class FullDiskIT {
             assertThat(report.judged())
                     .as("no verdict blames the learner")
                     .allSatisfy(judged -> assertThat(judged.verdict()).isInstanceOf(Verdict.Unknown.class));
-            assertThat(report.judged().get(0).verdict().toString()).contains("/start zk1");
+            assertThat(report.judged().get(0).verdict().toString()).contains("too full", "QUORUMBOOK_STATE");
             assertThatThrownBy(() -> cluster.awaitReady(PATIENCE, Progress.silent()))
                     .isInstanceOf(ClusterException.class)
                     .hasMessageContaining("zk1 has died")
-                    .hasMessageContaining("is full: free some space");
+                    .hasMessageContaining("Free some space, or set QUORUMBOOK_STATE");
 
             disk.free();
             cluster.start(zk(1));

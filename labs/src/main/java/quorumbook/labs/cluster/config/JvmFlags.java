@@ -3,6 +3,7 @@ package quorumbook.labs.cluster.config;
 import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.machine.FixedLocale;
 
 /**
  * How a server's JVM is started so that three of them are at home on a small machine: small heaps, one collector thread,
@@ -20,9 +21,11 @@ public final class JvmFlags {
 
     private JvmFlags() {}
 
-    /** Sizes and speed. */
+    /** Sizes, speed and locale. */
     public static List<String> tuned(Software software) {
-        return Stream.concat(SMALL.stream(), sizes(software).stream()).toList();
+        return Stream.of(SMALL, FixedLocale.OPTIONS, sizes(software))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**

@@ -16,6 +16,8 @@ import quorumbook.labs.cluster.Together;
 import quorumbook.labs.cluster.driver.ClusterDriver;
 import quorumbook.labs.cluster.driver.FileDriver;
 import quorumbook.labs.cluster.driver.LinkDriver;
+import quorumbook.labs.machine.Resource;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
 /** Runs a cluster's servers as containers. */
@@ -126,6 +128,22 @@ final class ContainerDriver implements ClusterDriver {
     @Override
     public List<String> serverLog(NodeId id, int lines) {
         return resources.node(id).contents().log(lines);
+    }
+
+    @Override
+    public Optional<Shortage> causeOfDeath(NodeId id, String log) {
+        if (Resource.DISK.isNamedIn(log)) {
+            return Optional.of(new Shortage(
+                    Texts.of("Docker's disk is full, and the labs need up to {0} MB.", Resource.DISK.recommended()),
+                    "Free some space there (docker system df shows what uses it), or use --runtime processes."));
+        }
+        return Boolean.TRUE.equals(resources.node(id).state().getOOMKilled())
+                ? Optional.of(new Shortage(
+                        Texts.of(
+                                "Docker has run out of memory, and the labs need up to {0} MB.",
+                                Resource.MEMORY.recommended()),
+                        "Raise the memory limit in Docker's settings, or use --runtime processes."))
+                : Optional.empty();
     }
 
     @Override

@@ -13,6 +13,8 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 
 /**
  * Starts and ends the servers of one cluster in one runtime. {@link DriverCluster} has checked that the node exists and that
@@ -66,6 +68,16 @@ public interface ClusterDriver extends AutoCloseable {
 
     /** A node that did not become ready because another program bound its port first. */
     default Optional<NodeId> nodeWithTakenPort() {
+        return Optional.empty();
+    }
+
+    /** Those of this machine, with the disk if the servers write to the state folder. */
+    default Resources machine() {
+        return Resources.withoutDisk();
+    }
+
+    /** What a node that has died ran out of, if its log or its runtime shows that. */
+    default Optional<Shortage> causeOfDeath(NodeId node, String log) {
         return Optional.empty();
     }
 

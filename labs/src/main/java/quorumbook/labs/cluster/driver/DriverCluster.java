@@ -23,9 +23,14 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Proof;
+import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.Truncation;
 import quorumbook.labs.cluster.VerbRules;
+import quorumbook.labs.cluster.ready.LastLines;
 import quorumbook.labs.cluster.ready.Readiness;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
 /** The cluster of every runtime. It gives each operation its precondition and its verb, and a driver carries it out. */
@@ -170,12 +175,37 @@ public final class DriverCluster implements Cluster {
         try {
             Readiness.await(this, deadline, progress);
         } catch (ClusterException e) {
+            Optional<Shortage> shortage = fatalShortage().or(() -> machine().causeOf(e));
+            if (shortage.isPresent()) {
+                throw new Trouble(
+                        Texts.of("{0}\n{1}", e.getMessage(), shortage.get().message()), e);
+            }
             NodeId node = driver.nodeWithTakenPort().orElseThrow(() -> e);
             throw new PortTaken(
                     Texts.of(
                             "Another program took a port of {0} before it could. /reset tries other ports. {1}",
                             node, e.getMessage()),
                     e);
+        }
+    }
+
+    public Resources machine() {
+        return driver.machine();
+    }
+
+    /** The shortage that a server has died of. */
+    public Optional<Shortage> fatalShortage() {
+        try {
+            return conditions().entrySet().stream()
+                    .filter(node -> node.getValue() == Condition.DIED)
+                    .map(Map.Entry::getKey)
+                    .flatMap(node ->
+                            driver.causeOfDeath(node, String.join("\n", serverLog(node, LastLines.SEARCHED))).stream())
+                    .findFirst();
+        } catch (RuntimeException e) {
+            // It must not replace the failure that it was meant to explain.
+            Unexpected.logFailedPoll("The servers could not be examined.", e);
+            return Optional.empty();
         }
     }
 

@@ -15,6 +15,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.io.LockFile;
+import quorumbook.labs.machine.Resources;
 
 /**
  * Runs a small cluster once, at the lowest priority, so that one of its servers writes down the classes that it needed. Never
@@ -41,7 +42,8 @@ final class ArchiveTraining {
                 return;
             }
             for (Software software : wanted) {
-                if (environment.archives().of(software).isEmpty()) {
+                if (environment.archives().of(software).isEmpty()
+                        && Resources.of(folder).allowArchives()) {
                     train(software);
                 }
             }

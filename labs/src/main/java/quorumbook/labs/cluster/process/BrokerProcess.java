@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.config.StandaloneFiles;
+import quorumbook.labs.cluster.ready.LastLines;
 
 /** A {@link StandaloneBroker} as a child JVM. */
 final class BrokerProcess implements StandaloneBroker {
@@ -85,7 +86,7 @@ final class BrokerProcess implements StandaloneBroker {
                     .toList();
             return Stream.concat(
                             logged.stream().skip(Math.max(0, logged.size() - SHOWN_LINES)),
-                            Tail.of(folder.resolve(CONSOLE), SHOWN_LINES).stream())
+                            LastLines.of(Tail.of(folder.resolve(CONSOLE), SEARCHED_LINES)).stream())
                     .toList();
         } catch (IOException e) {
             return List.of("Its log cannot be read: " + e.getMessage());

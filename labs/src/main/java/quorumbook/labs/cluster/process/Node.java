@@ -17,6 +17,9 @@ import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.PortTaken;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.NodeFiles;
+import quorumbook.labs.machine.Resource;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -29,7 +32,7 @@ final class Node {
     private static final int LAST_WORDS = 200;
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
     private static final Duration SIGNAL_PATIENCE = Duration.ofSeconds(5);
-    private static final long LEAST_SPACE = 64 << 10;
+    private static final int KILLED = 128 + 9;
 
     /** What we last did to the process. */
     private enum Fate {
@@ -179,11 +182,17 @@ final class Node {
     List<String> serverLog(int lines) throws IOException {
         List<String> log = new ArrayList<>(Tail.of(folder.resolve(LOG), lines));
         log.addAll(Tail.of(folder.resolve(CONSOLE), lines));
-        if (Files.exists(folder) && Files.getFileStore(folder).getUsableSpace() < LEAST_SPACE) {
+        if (condition() == Condition.DIED) {
             // The server could not write down why it ended.
-            log.add("The disk that holds " + folder + " is full: free some space there, and start the server again.");
+            Resources.of(folder).lack(Resource.DISK, 1).map(Shortage::problem).ifPresent(log::add);
         }
         return log.subList(Math.max(0, log.size() - lines), log.size());
+    }
+
+    /** Linux sends it to a large process when memory runs out. */
+    boolean endedBySigkill() {
+        ServerProcess current = child;
+        return current != null && !current.isAlive() && current.exitCode() == KILLED;
     }
 
     /** Whether its last words say that it could not bind one of its ports. */

@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.process.guard.Guard;
+import quorumbook.labs.machine.FixedLocale;
 
 /**
  * Servers started with the flags of {@code zkServer.sh} and {@code kafka-server-start.sh}, after {@code kafka-storage.sh
@@ -73,6 +74,7 @@ final class OfficialCommands implements Commands {
         List<String> java =
                 new ArrayList<>(List.of(ServerProcess.java(), PidFiles.mark(run), "-Dquorumbook.node=" + node.id()));
         java.addAll(flags);
+        java.addAll(FixedLocale.OPTIONS);
         java.addAll(JvmFlags.properties(node.software(), "./" + files.logName()));
         java.addAll(List.of("-cp", classPath.text(node.software())));
         java.addAll(main);

@@ -29,9 +29,12 @@ import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
+import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.cluster.driver.DriverCluster;
 import quorumbook.labs.io.DaemonThreads;
+import quorumbook.labs.machine.Resource;
+import quorumbook.labs.machine.Resources;
 import quorumbook.labs.text.Texts;
 
 /** Servers as child JVMs: needs a JDK and the jars that the build has laid, no Docker and no network. */
@@ -103,6 +106,7 @@ public final class ProcessBackend implements Backend {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
             throw new ClusterException(NOT_ON_WINDOWS + KAFKA_ON_WINDOWS);
         }
+        requireResources(spec);
         progress.phase(Texts.of("preparing {0}", spec.describe()));
         ProcessResources resources = environment(run).prepare(spec, run, commands, clientPorts);
         ProcessDriver driver = new ProcessDriver(resources, capabilities(spec));
@@ -137,6 +141,23 @@ public final class ProcessBackend implements Backend {
             broker.close();
             throw e;
         }
+    }
+
+    /**
+     * Refuses servers that cannot fit, by what idle ones use. Once threads or memory have run out, the workbook itself may be unable
+     * to say so.
+     */
+    private static void requireResources(ClusterSpec spec) {
+        long zooKeepers = count(spec, NodeId.Kind.ZK);
+        long kafkas = spec.nodes().size() - zooKeepers;
+        long threads = 25 * zooKeepers + 75 * kafkas;
+        Resources machine = Resources.withoutDisk();
+        machine.lack(Resource.THREADS, threads)
+                .or(() -> machine.lack(Resource.TASKS, threads))
+                .or(() -> machine.lack(Resource.MEMORY, 40 * zooKeepers + 130 * kafkas))
+                .ifPresent(shortage -> {
+                    throw new Trouble(shortage.message());
+                });
     }
 
     private boolean canRun(Software software) {

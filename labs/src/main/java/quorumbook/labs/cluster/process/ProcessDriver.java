@@ -14,6 +14,9 @@ import quorumbook.labs.cluster.config.Address;
 import quorumbook.labs.cluster.driver.ClusterDriver;
 import quorumbook.labs.cluster.driver.FileDriver;
 import quorumbook.labs.cluster.driver.LinkDriver;
+import quorumbook.labs.machine.Resource;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 
 /** Runs a cluster's servers as child processes. */
 record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) implements ClusterDriver {
@@ -96,6 +99,19 @@ record ProcessDriver(ProcessResources resources, Set<Capability> capabilities) i
                 .filter(Node::foundPortTaken)
                 .map(Node::id)
                 .findFirst();
+    }
+
+    @Override
+    public Resources machine() {
+        return Resources.of(resources.folder());
+    }
+
+    @Override
+    public Optional<Shortage> causeOfDeath(NodeId id, String log) {
+        return machine()
+                .causeOf(log)
+                .or(machine()::exhausted)
+                .or(() -> resources.node(id).endedBySigkill() ? machine().lack(Resource.MEMORY) : Optional.empty());
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
@@ -16,6 +17,8 @@ import quorumbook.labs.cluster.config.ConfigWriter;
 import quorumbook.labs.cluster.config.KRaftIdentity;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.config.StandaloneFiles;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.text.Texts;
 
 /** The server jars, class-data archives and formatted data folders that all clusters of one state folder share. */
@@ -126,6 +129,10 @@ final class ProcessEnvironment {
     }
 
     private static ClusterException unwritable(Path folder, IOException e) {
+        Optional<Shortage> shortage = Resources.of(folder).causeOf(e);
+        if (shortage.isPresent()) {
+            return new ClusterException(shortage.get().message(), e);
+        }
         return new ClusterException(
                 Texts.of(
                         "Cannot write to {0} ({1}). Free some space there or set QUORUMBOOK_STATE to a folder that"

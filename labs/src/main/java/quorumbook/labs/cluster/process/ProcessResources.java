@@ -168,4 +168,8 @@ final class ProcessResources {
             }
         }
     }
+
+    Path folder() {
+        return folder;
+    }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.machine.FixedLocale;
 
 /** One server's operating-system process. It exits when its standard input closes, so it cannot outlive this JVM. */
 final class ServerProcess {
@@ -28,6 +29,7 @@ final class ServerProcess {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
         Map<String, String> environment = builder.environment();
         FOREIGN.forEach(environment::remove);
+        environment.putAll(FixedLocale.ENVIRONMENT);
         return new ServerProcess(builder.start());
     }
 

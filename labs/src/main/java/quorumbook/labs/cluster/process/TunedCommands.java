@@ -10,6 +10,7 @@ import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.JvmFlags;
 import quorumbook.labs.cluster.config.NodeFiles;
 import quorumbook.labs.cluster.process.guard.Guard;
+import quorumbook.labs.machine.NativeCodecs;
 
 /** The command line of each server: the same for all of a kind, but for the one that may be in training. */
 final class TunedCommands implements Commands {
@@ -44,6 +45,7 @@ final class TunedCommands implements Commands {
         java.add(PidFiles.mark(run));
         java.add("-Dquorumbook.node=" + node.id());
         java.addAll(JvmFlags.tuned(software));
+        java.addAll(NativeCodecs.options());
         java.addAll(archive(node));
         java.addAll(JvmFlags.properties(software, "./" + files.logName()));
         java.addAll(files.jvmOptions());

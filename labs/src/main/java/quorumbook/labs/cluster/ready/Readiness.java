@@ -22,7 +22,6 @@ import quorumbook.labs.text.Texts;
 
 /** Waits until a cluster serves, asked as a client asks; a log is read only to explain why it does not. */
 public final class Readiness {
-    private static final int LOG_LINES = 12;
 
     private final Cluster cluster;
     private final Duration deadline;
@@ -122,7 +121,7 @@ public final class Readiness {
     }
 
     private String log(NodeId node) {
-        List<String> lines = cluster.serverLog(node, LOG_LINES);
+        List<String> lines = LastLines.of(cluster.serverLog(node, LastLines.SEARCHED));
         return lines.isEmpty()
                 ? " Its server log is empty."
                 : Texts.of(" The last lines of its server log:\n  {0}", String.join("\n  ", lines));

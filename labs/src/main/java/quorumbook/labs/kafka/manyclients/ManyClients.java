@@ -150,6 +150,12 @@ public final class ManyClients extends Exercise {
         trial.note(HIGHEST_LIMIT, Math.min(total, highest));
     }
 
+    /** The JVMs also have their jars and logs open. */
+    @Override
+    public int openFiles() {
+        return CLIENTS + 300;
+    }
+
     @Override
     public List<String> measurements(History history) {
         History trial = Evidence.of(history).lastTrial().history();

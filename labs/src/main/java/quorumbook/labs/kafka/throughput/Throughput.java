@@ -111,6 +111,11 @@ public final class Throughput extends Exercise {
     }
 
     @Override
+    public int diskMegabytes() {
+        return 120;
+    }
+
+    @Override
     public boolean comparesTimings() {
         return true;
     }

@@ -7,9 +7,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Trouble;
+import quorumbook.labs.cluster.driver.DriverCluster;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.machine.NativeCodecs;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
 import quorumbook.labs.observe.Role;
 import quorumbook.lessons.LessonException;
 import quorumbook.repl.attempt.AttemptSession;
@@ -19,6 +23,7 @@ import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
+import quorumbook.repl.file.Places;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.Pipeline;
@@ -99,7 +104,7 @@ public final class InputDispatcher implements InputRunner {
             } else {
                 Unexpected.logUnlessRefusal(e);
             }
-            return failed(Span.bad(String.valueOf(e.getMessage())));
+            return failed(Span.bad(Resources.explained(String.valueOf(e.getMessage()))));
         } catch (Exception e) {
             String message = Unexpected.report(e);
             // Stopping an input at a limit can make its I/O throw. The limit then decides who is to blame.
@@ -142,6 +147,8 @@ public final class InputDispatcher implements InputRunner {
             boolean isAnyDown = session.observation()
                     .filter(seen -> seen.servers().stream().anyMatch(each -> each.role() == Role.DOWN))
                     .isPresent();
+            shortageBehind(session, errors)
+                    .ifPresent(shortage -> session.screen().show(Page.of(Span.warning(shortage.message()))));
             Glossary.errorsIn(errors).stream()
                     .filter(term -> !(isAnyDown && term.equals("advertised.listeners")))
                     .limit(2)
@@ -149,6 +156,18 @@ public final class InputDispatcher implements InputRunner {
                     .forEach(offer -> session.screen().show(Page.of(Span.faint(offer))));
         }
         return turn;
+    }
+
+    private static Optional<Shortage> shortageBehind(AttemptSession session, String errors) {
+        if (errors.contains("UnsatisfiedLinkError") || errors.contains("failed to map segment")) {
+            return NativeCodecs.problem(Places.ofThisUser().state());
+        }
+        return Resources.withoutDisk()
+                .causeOf(errors)
+                .or(() -> session.attemptNow()
+                        .flatMap(attempt -> attempt.cluster() instanceof DriverCluster cluster
+                                ? cluster.fatalShortage()
+                                : Optional.empty()));
     }
 
     private Turn failed(Span message) {

@@ -68,8 +68,9 @@ public final class Extractor {
                             + JTE + "report/.*"),
             new Area(
                     "servers",
-                    LABS + "(cluster/(?!config)|sandbox/ResourceLimit\\.|fault/|observe/|await/|workload/).*|" + REPL
-                            + "runtime/.*"),
+                    LABS
+                            + "(cluster/(?!config)|sandbox/ResourceLimit\\.|machine/(Resource|Shortage|NativeCodecs)\\.|fault/|observe/|await/|workload/).*|"
+                            + REPL + "runtime/.*"),
             new Area("site", JTE + "site/.*"));
 
     private static final Pattern IN_TEMPLATE =

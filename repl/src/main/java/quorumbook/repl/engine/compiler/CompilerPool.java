@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import quorumbook.labs.machine.FixedLocale;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.launch.JvmSpec;
 import quorumbook.repl.engine.launch.KillReason;
@@ -56,6 +57,7 @@ public final class CompilerPool implements AutoCloseable {
         Path java = JvmSpec.ownJavaHome().resolve("bin").resolve("java");
         List<String> command = new ArrayList<>(List.of(java.toString(), "-Xmx" + HEAP_MEGABYTES + "m"));
         command.addAll(JvmSpec.COMMON_OPTIONS);
+        command.addAll(FixedLocale.OPTIONS);
         // After an OutOfMemoryError, the compiler's state cannot be trusted.
         command.addAll(List.of("-XX:MaxMetaspaceSize=128m", "-XX:+ExitOnOutOfMemoryError"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), CompilerMain.class.getName()));

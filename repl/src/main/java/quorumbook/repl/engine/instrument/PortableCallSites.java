@@ -13,6 +13,7 @@ final class PortableCallSites extends ClassVisitor {
             "java/lang/ProcessHandle.pid",
             "java/lang/management/RuntimeMXBean.getPid",
             "java/lang/management/RuntimeMXBean.getName",
+            "java/net/InetAddress.getLocalHost",
             "java/util/random/RandomGenerator.getDefault");
 
     PortableCallSites(ClassVisitor next) {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.agent.jvm.Agent;
+import quorumbook.labs.machine.FixedLocale;
+import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.sandbox.SandboxSpec;
 
 /**
@@ -37,11 +39,6 @@ public record JvmSpec(
      * {@code CompletableFuture} gives each task a thread, so that tasks which block cannot exhaust the common pool.
      */
     private static final List<String> SAME_EVERYWHERE = List.of(
-            "-Dfile.encoding=UTF-8",
-            "-Duser.language=en",
-            "-Duser.country=US",
-            "-Duser.script=",
-            "-Duser.variant=",
             "-Duser.timezone=UTC",
             "-XX:ActiveProcessorCount=2",
             "-XX:MaxDirectMemorySize=" + SandboxSpec.DIRECT_MEGABYTES + "m");
@@ -125,6 +122,7 @@ public record JvmSpec(
         archive.filter(Files::isReadable).ifPresent(path -> command.add(useArchive() + path));
         // Maps the archive at its own address. Relocating it would read and patch all of it first.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+        command.addAll(NativeCodecs.options());
         command.addAll(options);
         command.addAll(List.of("-cp", joinedClassPath(), mainClass()));
         return command;
@@ -149,6 +147,7 @@ public record JvmSpec(
         }
         // System.console() is null from 22 on as it was before.
         command.add("-Djdk.console=java.base");
+        command.addAll(FixedLocale.OPTIONS);
         command.addAll(SAME_EVERYWHERE);
         return command;
     }

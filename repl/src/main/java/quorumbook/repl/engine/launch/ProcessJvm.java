@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import quorumbook.labs.machine.FixedLocale;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
 /** A JVM as a process of this user: it may do whatever the user may. */
@@ -24,7 +25,9 @@ public final class ProcessJvm implements SandboxedJvm {
 
     /** Forks it and returns at once. */
     public static ProcessJvm start(List<String> command) throws IOException {
-        return new ProcessJvm(new ProcessBuilder(command).start());
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(FixedLocale.ENVIRONMENT);
+        return new ProcessJvm(builder.start());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.run;
 
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.machine.Resources;
 import quorumbook.lessons.LessonId;
 
 /** Runs one submission at a time. {@link SubmissionRunner} does it on real servers; tests and benchmarks simulate it. */
@@ -21,7 +22,7 @@ public interface Runner extends AutoCloseable {
     default Examined runOnce(LessonId exercise, String submission, long seed) throws InterruptedException {
         RunResult result = run(exercise, submission, seed, Servers.REUSED);
         if (result instanceof RunResult.NotJudged failure) {
-            throw new ClusterException(failure.reason());
+            throw new ClusterException(Resources.explained(failure.reason()));
         }
         return result.evidence().orElseThrow();
     }

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import quorumbook.labs.machine.FixedLocale;
 import quorumbook.repl.file.PrivateFiles;
 
 /** A server's private key and self-signed certificate, kept in a PKCS #12 file. */
@@ -65,6 +66,7 @@ public final class ServerIdentity {
         Path draft = file.resolveSibling("." + UUID.randomUUID() + ".p12");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        FixedLocale.OPTIONS.forEach(option -> command.add("-J" + option));
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
         command.addAll(List.of("-alias", ALIAS, "-dname", "CN=Quorumbook", "-validity", "3650"));
         command.addAll(List.of(

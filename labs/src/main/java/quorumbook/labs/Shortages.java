@@ -1,0 +1,66 @@
+package quorumbook.labs;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.driver.DriverCluster;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Note;
+import quorumbook.labs.machine.Resource;
+import quorumbook.labs.machine.Resources;
+import quorumbook.labs.machine.Shortage;
+
+/** Finds out whether a trial lacks a resource of the machine. Then no check has a verdict, and checking again would not help. */
+final class Shortages {
+    private static final Note<String> PROBLEM = Note.text("machine shortage");
+    private static final Note<String> REMEDY = Note.text("remedy for the shortage");
+
+    private final Resources machine;
+    private final Supplier<Optional<Shortage>> ofServers;
+
+    Shortages(Cluster cluster) {
+        if (cluster instanceof DriverCluster real) {
+            machine = real.machine();
+            ofServers = real::fatalShortage;
+        } else {
+            machine = Resources.withoutDisk();
+            ofServers = Optional::empty;
+        }
+    }
+
+    Optional<Shortage> before(Lab lab) {
+        return machine.lack(Resource.OPEN_FILES, lab.openFiles())
+                .or(() -> machine.lack(Resource.DISK, lab.diskMegabytes()));
+    }
+
+    /** A low limit alone excuses no failure: a server must have died of it, or an error must name it. */
+    Optional<Shortage> after(Report report) {
+        if (report.outcome() == Verdict.Outcome.PASS) {
+            return Optional.empty();
+        }
+        String verdicts =
+                report.judged().stream().map(Report.Judged::verdict).toList().toString();
+        return ofServers
+                .get()
+                .or(() -> machine.causeOf(verdicts + report.history().all(Event.Diagnostic.class)))
+                .or(() -> report.outcome() == Verdict.Outcome.FAIL ? Optional.empty() : machine.exhausted());
+    }
+
+    /** The history with the shortage in it, so that a replay gives the same verdicts. */
+    static History noted(History history, Instant at, Shortage shortage) {
+        List<Event> events = new ArrayList<>(history.events());
+        events.addAll(
+                history.withoutOutput().events().size(),
+                List.of(PROBLEM.event(at, shortage.problem()), REMEDY.event(at, shortage.remedy())));
+        return new History(history.given(), events);
+    }
+
+    static Optional<Verdict> verdictIn(History history) {
+        return PROBLEM.in(history)
+                .map(problem -> Verdict.unknown(problem, REMEDY.in(history).orElse("")));
+    }
+}

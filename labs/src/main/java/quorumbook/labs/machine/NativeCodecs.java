@@ -1,0 +1,75 @@
+package quorumbook.labs.machine;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Snappy and zstd unpack a native library into the temporary folder, and cannot load it if that is mounted {@code noexec}. LZ4
+ * falls back to Java by itself.
+ */
+public final class NativeCodecs {
+    private static final List<String> FOLDER_PROPERTIES = List.of("org.xerial.snappy.tempdir", "ZstdTempFolder");
+
+    private static volatile Optional<Path> chosen = Optional.empty();
+
+    private NativeCodecs() {}
+
+    /** Uses the folder of a run if the temporary folder is not suitable. What killed JVMs leave there is removed with the run. */
+    public static void unpackInto(Path folder) {
+        if (!temporaryFolderWorks() && allowsExecution(folder)) {
+            chosen = Optional.of(folder.toAbsolutePath());
+            FOLDER_PROPERTIES.forEach(
+                    name -> System.setProperty(name, folder.toAbsolutePath().toString()));
+        }
+    }
+
+    /** Before that folder is removed. */
+    public static void stopUsing(Path folder) {
+        if (chosen.equals(Optional.of(folder.toAbsolutePath()))) {
+            chosen = Optional.empty();
+            FOLDER_PROPERTIES.forEach(System::clearProperty);
+        }
+    }
+
+    /** For a JVM that runs as a process. */
+    public static List<String> options() {
+        return chosen.stream()
+                .flatMap(folder -> FOLDER_PROPERTIES.stream().map(name -> "-D" + name + "=" + folder))
+                .toList();
+    }
+
+    /** Present if neither folder can be used. */
+    public static Optional<Shortage> problem(Path state) {
+        return allowsExecution(state) || temporaryFolderWorks()
+                ? Optional.empty()
+                : Optional.of(new Shortage(
+                        "Snappy and zstd cannot be loaded, because the state folder and the temporary folder are mounted noexec.",
+                        "Set QUORUMBOOK_STATE to a folder that allows execution, or use gzip or lz4."));
+    }
+
+    /** Servers use {@code /tmp} even if this JVM was given another folder. */
+    private static boolean temporaryFolderWorks() {
+        return Stream.of(System.getProperty("java.io.tmpdir"), "/tmp")
+                .distinct()
+                .map(Path::of)
+                .filter(Files::isDirectory)
+                .allMatch(NativeCodecs::allowsExecution);
+    }
+
+    private static boolean allowsExecution(Path folder) {
+        File probe =
+                folder.resolve("quorumbook-" + System.nanoTime() + ".probe").toFile();
+        try {
+            return probe.createNewFile() && probe.setExecutable(true) && probe.canExecute();
+        } catch (IOException e) {
+            return false;
+        } finally {
+            probe.delete();
+        }
+    }
+}

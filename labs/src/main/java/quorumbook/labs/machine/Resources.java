@@ -1,0 +1,183 @@
+package quorumbook.labs.machine;
+
+import static quorumbook.labs.machine.SystemFiles.number;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.labs.text.Texts;
+
+/** Measures what this machine has left of each {@link Resource}. What cannot be measured counts as plentiful. */
+public final class Resources {
+    /** A failed start gives some threads back, so a limit that was reached is not reached exactly. */
+    private static final int ALMOST_NOTHING = 8;
+
+    /** Counting threads reads a file for each process, which is not worth it under a higher limit. */
+    private static final int MANY_THREADS = 16_384;
+
+    private static final Amount UNLIMITED = new Amount(Long.MAX_VALUE, 0);
+
+    private final SystemFiles system;
+    private final Optional<Path> state;
+
+    private record Amount(long limit, long used) {
+        long free() {
+            return limit - used;
+        }
+    }
+
+    Resources(SystemFiles system, Optional<Path> state) {
+        this.system = system;
+        this.state = state;
+    }
+
+    /** @param state a folder on the disk that the servers write to */
+    public static Resources of(Path state) {
+        return new Resources(SystemFiles.OF_THIS_MACHINE, Optional.of(state));
+    }
+
+    public static Resources withoutDisk() {
+        return new Resources(SystemFiles.OF_THIS_MACHINE, Optional.empty());
+    }
+
+    /** Present if less than that is left. */
+    public Optional<Shortage> lack(Resource resource, long needed) {
+        Amount amount = needed == 0 ? UNLIMITED : amount(resource);
+        if (amount.free() >= needed) {
+            return Optional.empty();
+        }
+        // Half of the recommended limit is meant for the user's other programs.
+        long half = resource.recommended() / 2;
+        long advised = Math.max(needed, resource.recommended()) + amount.used() / half * half;
+        return Optional.of(resource.shortage(amount.limit(), advised));
+    }
+
+    /** Present if some lab would lack it. */
+    public Optional<Shortage> lack(Resource resource) {
+        boolean isShared = resource == Resource.THREADS || resource == Resource.TASKS;
+        return lack(resource, resource.recommended() / (isShared ? 2 : 1));
+    }
+
+    /** Whether servers that are only meant to save time would leave the labs enough. */
+    public boolean allowExtraServers() {
+        return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS, Resource.MEMORY)
+                .allMatch(each -> lack(each).isEmpty());
+    }
+
+    /** The same for building class-data archives, which stay on the disk. */
+    public boolean allowArchives() {
+        return lack(Resource.DISK, 2L * Resource.DISK.recommended()).isEmpty() && allowExtraServers();
+    }
+
+    /** The shortage behind these errors. On a machine that has enough, such an error is the program's own, as after a leak. */
+    public Optional<Shortage> causeOf(String errors) {
+        return Stream.of(Resource.values())
+                .filter(each -> each.isNamedIn(errors))
+                .flatMap(each -> lack(each).stream())
+                .findFirst();
+    }
+
+    /** The same for an exception and its causes. */
+    public Optional<Shortage> causeOf(Throwable failure) {
+        return causeOf(Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(20)
+                .toList()
+                .toString());
+    }
+
+    /** The message of a failure, followed by the shortage that it shows. */
+    public static String explained(String message) {
+        return withoutDisk()
+                .causeOf(message)
+                .filter(shortage -> !message.contains(shortage.remedy()))
+                .map(shortage -> Texts.of("{0}\n{1}", message, shortage.message()))
+                .orElse(message);
+    }
+
+    /** What is used up at this moment. A server cannot log that its disk is full. */
+    public Optional<Shortage> exhausted() {
+        return Stream.of(Resource.DISK, Resource.THREADS, Resource.TASKS)
+                .flatMap(each -> lack(each, ALMOST_NOTHING).stream())
+                .findFirst()
+                .or(() -> state.filter(DiskSpace::refusesWrites)
+                        .map(any -> Resource.DISK.shortage(0, Resource.DISK.recommended())));
+    }
+
+    private Amount amount(Resource resource) {
+        return switch (resource) {
+            case DISK -> new Amount(state.map(DiskSpace::freeMegabytes).orElse(Long.MAX_VALUE), 0);
+            case OPEN_FILES -> new Amount(openFiles(), 0);
+            case THREADS -> threads();
+            case TASKS -> tasks();
+            case MEMORY -> new Amount(memory() >> 20, 0);
+            case VIRTUAL_MEMORY -> new Amount(limit("address space").orElse(Long.MAX_VALUE) >> 20, 0);
+        };
+    }
+
+    private OptionalLong limit(String name) {
+        return number(system.text("proc/self/limits"), "Max " + name);
+    }
+
+    private long openFiles() {
+        return limit("open files")
+                .orElseGet(() -> ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                        ? unix.getMaxFileDescriptorCount()
+                        : Long.MAX_VALUE);
+    }
+
+    private Amount threads() {
+        long limit = limit("processes").orElse(Long.MAX_VALUE);
+        OptionalLong user = number(system.text("proc/self/status"), "Uid:");
+        // The limit does not apply to root.
+        if (limit > MANY_THREADS || user.orElse(0) == 0) {
+            return UNLIMITED;
+        }
+        long used = Stream.ofNullable(system.root().resolve("proc").toFile().list())
+                .flatMap(Stream::of)
+                .filter(name -> Character.isDigit(name.charAt(0)))
+                .map(pid -> system.text("proc/" + pid + "/status"))
+                .filter(status -> number(status, "Uid:").equals(user))
+                .mapToLong(status -> number(status, "Threads:").orElse(0))
+                .sum();
+        return new Amount(limit, used);
+    }
+
+    private Amount tasks() {
+        return controlGroups("pids")
+                .map(group -> new Amount(
+                        value(group + "/pids.max").orElse(Long.MAX_VALUE),
+                        value(group + "/pids.current").orElse(0)))
+                .min(Comparator.comparingLong(Amount::free))
+                .orElse(UNLIMITED);
+    }
+
+    /** In bytes, with swap. Only Linux ends processes for lack of memory. */
+    private long memory() {
+        String info = system.text("proc/meminfo");
+        long available = number(info, "MemAvailable:").orElse(Integer.MAX_VALUE) << 10;
+        return (number(info, "SwapFree:").orElse(0) << 10)
+                + controlGroups("memory")
+                        .flatMap(group -> Stream.of(group + "/memory.max", group + "/memory.limit_in_bytes"))
+                        .flatMapToLong(file -> value(file).stream())
+                        .reduce(available, Math::min);
+    }
+
+    private OptionalLong value(String file) {
+        return number(system.text(file), "");
+    }
+
+    /** The folders of this process's control group and its parents, in cgroup v1 and v2. */
+    private Stream<String> controlGroups(String controller) {
+        return Pattern.compile("(?m)^\\d+:(" + controller + "|):(/.*)$")
+                .matcher(system.text("proc/self/cgroup"))
+                .results()
+                .flatMap(line -> Stream.iterate(Path.of(line.group(2)), Objects::nonNull, Path::getParent)
+                        .map(group -> "sys/fs/cgroup/" + line.group(1) + group));
+    }
+}
