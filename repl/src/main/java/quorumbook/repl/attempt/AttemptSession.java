@@ -25,6 +25,7 @@ import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.page.failure.SourceFile;
 import quorumbook.repl.runtime.SandboxRestrictions;
 
 /**
@@ -46,6 +47,7 @@ public final class AttemptSession {
     private volatile Optional<Report> latestReport = Optional.empty();
     private volatile Optional<String> infrastructureFailure = Optional.empty();
     private Optional<LastTrial> lastTrial = Optional.empty();
+    private volatile List<SourceFile> checkedSource = List.of();
     private Instant lastInputEnd = Instant.MIN;
 
     /** @param lab empty for a session that only runs Java, without servers */
@@ -165,10 +167,16 @@ public final class AttemptSession {
         }
     }
 
+    /** Waits for the cluster, and loads the stored code that this Java uses. Returns false if that code has errors. */
+    public boolean prepareFor(String source) throws InterruptedException {
+        awaitReady();
+        return listener.beforeJava(source);
+    }
+
     public Evaluation java(String source) throws InterruptedException {
         awaitReady();
         Evaluation evaluation = interpreters().java(source);
-        listener.javaEvaluated(source);
+        listener.javaEvaluated(source, evaluation);
         return evaluation;
     }
 
@@ -176,8 +184,7 @@ public final class AttemptSession {
     public boolean drop(String name) throws InterruptedException {
         awaitReady();
         boolean dropped = interpreters().drop(name);
-        listener.javaEvaluated("");
-        return dropped;
+        return listener.dropped(name) || dropped;
     }
 
     /** Locks in a prediction. Returns false if the answer has a form that cannot be judged. */
@@ -251,6 +258,20 @@ public final class AttemptSession {
 
     public void setLastFailedCase(Optional<FailedCase> failure) {
         host.setLastFailedCase(exercise().id(), failure);
+    }
+
+    /** The program of the last check, with what it uses. Empty outside of programming exercises at the prompt. */
+    public List<SourceFile> checkedSource() {
+        return checkedSource;
+    }
+
+    public void setCheckedSource(List<SourceFile> files) {
+        checkedSource = List.copyOf(files);
+    }
+
+    /** Keeps hints and pages from describing code that the learner has replaced. */
+    public void forgetReport() {
+        latestReport = Optional.empty();
     }
 
     public Optional<Report> latestReport() {

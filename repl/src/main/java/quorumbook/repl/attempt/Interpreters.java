@@ -255,6 +255,11 @@ public final class Interpreters implements AutoCloseable {
     /** Runs Java and shows its results. */
     public Evaluation java(String source) {
         Evaluation evaluation = define(source);
+        show(evaluation);
+        return evaluation;
+    }
+
+    public void show(Evaluation evaluation) {
         Page.Writing page = Page.writing();
         evaluation.results().forEach(result -> show(page, result));
         evaluation.results().stream()
@@ -262,7 +267,6 @@ public final class Interpreters implements AutoCloseable {
                 .forEach(thrown -> output.keepError("\n" + String.join("\n", thrown.shown())));
         sandbox.ifPresent(each -> each.judge(evaluation));
         screen.show(page.done());
-        return evaluation;
     }
 
     /** Runs Java without showing its results. */
@@ -328,7 +332,7 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** Removes the learner's variables, methods and types of that name. Tells whether there were any. */
-    boolean drop(String name) {
+    public boolean drop(String name) {
         return java.map(open -> open.drop(name)).orElse(false);
     }
 

@@ -2,6 +2,7 @@ package quorumbook.repl.attempt;
 
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
+import quorumbook.repl.engine.result.Evaluation;
 
 /** Follows one {@link AttemptSession}, on the thread that runs its input. The grader needs none. */
 public interface SessionListener {
@@ -19,7 +20,17 @@ public interface SessionListener {
 
     default void inputRecorded() {}
 
-    default void javaEvaluated(String source) {}
+    /** Returns false, after it has shown why, if that Java must not run. */
+    default boolean beforeJava(String source) throws InterruptedException {
+        return true;
+    }
+
+    default void javaEvaluated(String source, Evaluation evaluation) {}
+
+    /** The session has dropped that name. Tells whether the stored program had it. */
+    default boolean dropped(String name) {
+        return false;
+    }
 
     default void beforePrediction(Attempt attempt, String question) throws InterruptedException {}
 

@@ -30,11 +30,11 @@ public final class Submission {
 
     private static final long SEED_OF_ANSWERS = 4711;
     private static final String DRAW = ", answered for draw ";
-    private static final Pattern HEADER = Pattern.compile("// (\\S+)" + DRAW + "(\\d{1,10})(\\R(?s:.*))?");
+    private static final Pattern HEADER = Pattern.compile("(?m)^// (\\S+)" + DRAW + "(\\d{1,10})$");
 
     private Submission() {}
 
-    /** The first line of a submission, which {@link #draw} reads. */
+    /** The line that names a submission's exercise, which {@link #draw} reads. */
     public static String header(LessonId exercise, AttemptSession session) {
         boolean isForOneDraw = session.hasLab() && session.lab().isForOneDraw();
         return "// " + exercise + (isForOneDraw ? DRAW + session.given().seed() : "") + "\n";
@@ -48,7 +48,7 @@ public final class Submission {
     public static OptionalLong draw(Lab lab, String submission) {
         Matcher header = HEADER.matcher(InputReader.withoutMark(submission));
         boolean says = lab.isForOneDraw()
-                && header.matches()
+                && header.find()
                 && header.group(1).equals(lab.id().toString());
         return says ? OptionalLong.of(Long.parseLong(header.group(2))) : drawOfCause(lab, submission);
     }
@@ -65,6 +65,12 @@ public final class Submission {
                 .filter(drill.causes().ids()::contains)
                 .mapToLong(cause -> drill.causes().seedFor(cause, SEED_OF_ANSWERS))
                 .findFirst();
+    }
+
+    /** The text with an empty comment in place of each line of a header. */
+    public static String withoutHeader(String text) {
+        return text.replaceAll(
+                "(?m)^// (?:[a-z][a-z0-9-]*/[a-z][a-z0-9-]*(?:" + DRAW + "\\d+)?|/answer opened: \\w+)$", "//");
     }
 
     /** What one types in a shell to have the file judged as a teacher would. */

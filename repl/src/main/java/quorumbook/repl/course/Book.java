@@ -136,6 +136,11 @@ public final class Book {
         return course.flatMap(own -> own.lab(id)).or(() -> Catalogue.find(LabId.of(id.toString())));
     }
 
+    /** Whether the lesson's check runs a program of the learner's. */
+    public boolean asksForProgram(LessonId id) {
+        return lab(id).filter(lab -> lab.programs() > 0).isPresent();
+    }
+
     /** Present if the lesson is a later stage of a project. */
     public Optional<LessonId> stageBefore(LessonId id) {
         return lab(id).flatMap(Project::stageBefore).map(stage -> LessonId.of(stage.toString()));

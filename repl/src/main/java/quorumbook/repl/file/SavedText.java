@@ -3,6 +3,7 @@ package quorumbook.repl.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import quorumbook.agent.tools.FileNames;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
@@ -13,6 +14,14 @@ public final class SavedText {
     public static final int LARGEST_SUBMISSION = 256 * 1024;
 
     private SavedText() {}
+
+    /** The sentence for a file that {@link #read} has refused. */
+    public static String unreadable(Path file, IOException cause) {
+        String reason = cause instanceof NotTextException notText
+                ? notText.problem(Texts.of("it"), Texts::of)
+                : String.valueOf(cause.getMessage());
+        return Texts.of("Cannot read {0} ({1}).", file, reason);
+    }
 
     /** Decodes the content of a file. */
     public static String of(byte[] bytes) throws NotTextException {

@@ -23,6 +23,7 @@ import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.declaration.ParsedMembers;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.workbook.TaskText;
 
 /**
  * An exercise's starter as a class. Its methods and variables become instance members. The stages of a project share one

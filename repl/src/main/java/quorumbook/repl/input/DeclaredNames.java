@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Tells which declarations replace each other: imports, types and variables of one name, and methods of one signature. */
 public final class DeclaredNames {
     private static final String WRAPPER = "class W {";
-    private static final String VARIABLE = "variable ";
+    static final String VARIABLE = "variable ";
 
     private DeclaredNames() {}
 

@@ -12,6 +12,10 @@ import java.util.function.Predicate;
  * @param needsMoreJava whether javac's parser, as JShell uses it, expects more after a piece of Java
  */
 public record InputReader(Predicate<String> needsMoreJava) {
+    /** For starters and examples, whose semicolons and braces tell where an input ends. It needs no JShell. */
+    public static final InputReader FOR_VALID_JAVA =
+            new InputReader(java -> !JavaOutline.of(java).endsDeclaration());
+
     /** @param line the index of its first line in the text */
     public record Input(String text, int line) {}
 
@@ -34,16 +38,22 @@ public record InputReader(Predicate<String> needsMoreJava) {
      * {@code main} method, a call of it is added. See also {@link SealedOrder}.
      */
     public List<String> inputs(String text) {
-        List<String> inputs = SealedOrder.parentsFirst(split(text));
+        List<String> inputs = inRunningOrder(text);
         return MainMethod.withCall(inputs, List.of()).orElse(inputs);
     }
 
     /** As {@link #inputs}, for an exercise whose check calls the learner's methods. A class that has such methods is not run. */
     public List<String> inputsOfProgram(String text) {
-        List<String> inputs = SealedOrder.parentsFirst(split(text));
+        List<String> inputs = inRunningOrder(text);
         return MainMethod.withCall(inputs, List.of())
                 .filter(any -> !MainMethod.hasOtherMethods(inputs))
                 .orElse(inputs);
+    }
+
+    private List<String> inRunningOrder(String text) {
+        return SubmittedProgram.of(text).inRunningOrder().stream()
+                .flatMap(section -> SealedOrder.parentsFirst(split(section)).stream())
+                .toList();
     }
 
     /** Whether Enter should start another line, because the last input of the text is not complete. */
@@ -80,7 +90,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
         return text.toString();
     }
 
-    private static String withSemicolon(String java) {
+    static String withSemicolon(String java) {
         return new StringBuilder(JavaOutline.unescaped(java))
                 .insert(JavaOutline.of(java).code().length(), ';')
                 .toString();

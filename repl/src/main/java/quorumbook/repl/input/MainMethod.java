@@ -141,7 +141,7 @@ public final class MainMethod {
                         .flatMap(nested -> mains(nested, name + "." + nested.getSimpleName(), rank + 3)));
     }
 
-    private static Stream<MethodTree> methods(ClassTree type) {
+    static Stream<MethodTree> methods(ClassTree type) {
         return type.getMembers().stream().filter(MethodTree.class::isInstance).map(MethodTree.class::cast);
     }
 

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
  * Moves a type with a {@code permits} clause before its subclasses in the same text. Inputs run one by one, so a new subclass
  * would otherwise be checked against the clause that an earlier text declared.
  */
-final class SealedOrder {
+public final class SealedOrder {
     private static final Pattern PARENT =
             Pattern.compile("[^{;]*\\bsealed\\b[^{;]*\\b(?:class|interface)\\s+([^\\s<{;]+)[^{;]*\\bpermits\\b");
 
     private SealedOrder() {}
 
-    static List<String> parentsFirst(List<String> inputs) {
+    public static List<String> parentsFirst(List<String> inputs) {
         List<String> ordered = new ArrayList<>();
         for (String input : inputs) {
             Matcher parent = PARENT.matcher(input.contains("permits") ? code(input) : "");

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
@@ -12,21 +13,24 @@ record LearnerData(
         LearnerProgress progress,
         Solutions solutions,
         LessonDefinitions definitions,
+        ProgramStore programs,
         UnfinishedAttempts unfinished,
         ClassroomLink classroom,
         Presence presence) {
-    /** @param journal the other files are stored beside it; if empty, everything stays in memory */
-    static LearnerData open(Book book, Optional<Journal> journal, SessionHost host) {
+    /**
+     * @param journal the other files are stored beside it; if empty, they stay in memory
+     * @param temporary where programs are without a journal, since an editor needs a file
+     */
+    static LearnerData open(Book book, Optional<Journal> journal, Path temporary, SessionHost host) {
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
+        Optional<Path> folder = journal.map(each -> each.beside(".").normalize());
+        LessonDefinitions definitions = new LessonDefinitions(folder, book, host.interpreters(), screen);
         LearnerData data = new LearnerData(
                 progress,
                 Solutions.in(journal.map(each -> each.beside("solutions"))),
-                new LessonDefinitions(
-                        journal.map(each -> each.beside("definitions")),
-                        book::stageBefore,
-                        host.interpreters(),
-                        screen),
+                definitions,
+                new ProgramStore(folder.orElse(temporary), book, host, definitions),
                 new UnfinishedAttempts(journal.map(each -> each.beside("unfinished")), screen),
                 ClassroomSetup.link(book, journal, progress.standing(), screen),
                 new Presence());

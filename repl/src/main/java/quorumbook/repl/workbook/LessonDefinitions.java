@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.course.Book;
 import quorumbook.repl.input.DeclaredNames;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.page.Page;
@@ -25,14 +24,14 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /**
- * The imports, methods, types and variables that the learner has defined in each lesson. They are stored as
+ * The imports, methods, types and variables that the learner has defined in each lesson, outside of a program's file. They are stored as
  * {@code TRACK/NAME.jsh}, and defined again when the lesson is next used, also after a restart. A stage of a
  * project has those of the stage before, until the learner changes one. If another workbook has changed the file, only this one's
  * changes are applied to it.
  */
 public final class LessonDefinitions {
-    private final Optional<LessonFiles> files;
-    private final Function<LessonId, Optional<LessonId>> stageBefore;
+    private final Optional<Path> data;
+    private final Book book;
     private final Interpreters interpreters;
     private final Screen screen;
     private final Map<LessonId, Known> byLesson = new HashMap<>();
@@ -51,14 +50,10 @@ public final class LessonDefinitions {
     /** A lesson's definitions, for as long as its file has that text. After a failed write they are newer than the text. */
     private record Known(Optional<String> text, List<String> definitions) {}
 
-    /** @param folder empty if nothing is to be stored */
-    LessonDefinitions(
-            Optional<Path> folder,
-            Function<LessonId, Optional<LessonId>> stageBefore,
-            Interpreters interpreters,
-            Screen screen) {
-        this.stageBefore = stageBefore;
-        this.files = folder.map(LessonFiles::new);
+    /** @param data the data folder; empty if nothing is to be stored */
+    LessonDefinitions(Optional<Path> data, Book book, Interpreters interpreters, Screen screen) {
+        this.data = data;
+        this.book = book;
         this.interpreters = interpreters;
         this.screen = screen;
     }
@@ -69,21 +64,11 @@ public final class LessonDefinitions {
     }
 
     /** The lesson itself if it has definitions, or else the nearest earlier stage that has. */
-    Optional<LessonId> origin(LessonId lesson) {
+    private Optional<LessonId> origin(LessonId lesson) {
         return byLesson.containsKey(lesson)
                         || file(lesson).filter(Files::exists).isPresent()
                 ? Optional.of(lesson)
-                : stageBefore.apply(lesson).flatMap(this::origin);
-    }
-
-    /** Saves the code to a numbered file, unless it is blank, and leaves the lesson without definitions. Returns that file. */
-    Optional<Path> setAside(LessonId lesson, String code) throws IOException {
-        List<Path> backup = new ArrayList<>();
-        if (files.isPresent() && !code.isBlank()) {
-            files.get().locked(() -> backup.add(files.get().keepCopy(lesson, code)));
-        }
-        change(lesson, List.of(), List.of());
-        return backup.stream().findFirst();
+                : book.stageBefore(lesson).flatMap(this::origin);
     }
 
     /** Defines those that the session lacks, or that another lesson has replaced. */
@@ -94,22 +79,12 @@ public final class LessonDefinitions {
         List<String> own = stored(lesson);
         if (areWaiting(lesson)) {
             List<String> known = interpreters.definitions();
-            origin(lesson).ifPresent(this::restoreSources);
+
             own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);
             interpreters.prefer(own);
         }
         inSession = own;
         restored = Optional.of(lesson);
-    }
-
-    private void restoreSources(LessonId lesson) {
-        try {
-            if (files.isPresent()) {
-                new DefinitionSources(file(lesson).orElseThrow()).restore(interpreters.files());
-            }
-        } catch (IOException e) {
-            LoggerFactory.getLogger(LessonDefinitions.class).warn("The lines of opened files are not restored.", e);
-        }
     }
 
     List<String> of(LessonId lesson) {
@@ -122,8 +97,9 @@ public final class LessonDefinitions {
 
     private List<String> own(LessonId lesson) {
         try {
-            Optional<String> text =
-                    files.isEmpty() ? Optional.empty() : files.get().read(lesson);
+            Optional<String> text = files(lesson).isEmpty()
+                    ? Optional.empty()
+                    : files(lesson).get().read(lesson);
             Known known = byLesson.get(lesson);
             if (known == null || (text.isPresent() && !known.text().equals(text))) {
                 byLesson.put(
@@ -135,11 +111,16 @@ public final class LessonDefinitions {
         return Optional.ofNullable(byLesson.get(lesson)).map(Known::definitions).orElse(List.of());
     }
 
-    /** Takes note of what an input has defined, and forgets what it has replaced. */
-    void update(LessonId lesson, String java) {
+    /**
+     * Takes note of what an input has defined, and forgets what it has replaced.
+     *
+     * @param inProgram the definitions that the program's file stores
+     */
+    void update(LessonId lesson, String java, List<String> inProgram) {
         List<String> before = of(lesson);
         List<String> now = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
+                .filter(each -> !inProgram.contains(each))
                 .toList();
         List<String> typed = now.stream()
                 .filter(each -> isWrittenIn(java, each) || unwritten.contains(each))
@@ -154,8 +135,8 @@ public final class LessonDefinitions {
         List<String> before = of(lesson);
         inSession = now;
         try {
-            if (files.isPresent()) {
-                files.get().locked(() -> store(lesson, before, typed));
+            if (files(lesson).isPresent()) {
+                files(lesson).get().locked(() -> store(lesson, before, typed));
                 unwritten = List.of();
                 return;
             }
@@ -172,25 +153,13 @@ public final class LessonDefinitions {
 
     private void store(LessonId lesson, List<String> before, List<String> typed) throws IOException {
         // This throws for a file that cannot be read, which must not be replaced.
-        Optional<String> unused = files.orElseThrow().read(lesson);
+        Optional<String> unused = files(lesson).orElseThrow().read(lesson);
         List<String> stored = stored(lesson);
         List<String> next = stored.equals(before) ? inSession : merged(lesson, stored, before, typed);
         if (!next.equals(stored)) {
             String text = InputReader.write(next);
             AtomicFiles.write(file(lesson).orElseThrow(), text);
             byLesson.put(lesson, new Known(Optional.of(text), next));
-        }
-        // The same definitions may have moved to other lines.
-        if (!typed.isEmpty()) {
-            storeSources(lesson, next);
-        }
-    }
-
-    private void storeSources(LessonId lesson, List<String> definitions) {
-        try {
-            new DefinitionSources(file(lesson).orElseThrow()).store(interpreters.files(), definitions);
-        } catch (IOException e) {
-            LoggerFactory.getLogger(LessonDefinitions.class).warn("The copies of opened files are not stored.", e);
         }
     }
 
@@ -204,7 +173,7 @@ public final class LessonDefinitions {
         if (next.stream().anyMatch(each -> !Collections.disjoint(DeclaredNames.of(each), names))) {
             screen.happened(Page.of(Span.warning(Texts.of(
                     "This replaces a definition that you made in another workbook. The earlier code is saved as {0}.",
-                    files.orElseThrow().keepCopy(lesson, InputReader.write(stored))))));
+                    files(lesson).orElseThrow().keepCopy(lesson, InputReader.write(stored))))));
         }
         next.addAll(typed);
         // Variables last, as in the session: an initializer needs the methods and types that it uses.
@@ -225,7 +194,13 @@ public final class LessonDefinitions {
         }
     }
 
+    /** For a programming exercise, {@code definitions} has an earlier release's whole program, which is now in the program's file. */
+    private Optional<LessonFiles> files(LessonId lesson) {
+        return data.map(
+                folder -> new LessonFiles(folder.resolve(book.asksForProgram(lesson) ? "helpers" : "definitions")));
+    }
+
     private Optional<Path> file(LessonId lesson) {
-        return files.map(each -> each.file(lesson));
+        return files(lesson).map(each -> each.file(lesson));
     }
 }

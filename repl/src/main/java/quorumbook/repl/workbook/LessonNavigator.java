@@ -79,6 +79,7 @@ public final class LessonNavigator {
                             Span.plain(
                                     "The servers are new. Press Enter, and /restore runs your lines on them again. To start without those lines, type /retry."))
                     .page(solved.isEmpty() ? solved : Page.of(Span.good("You solved it in an earlier attempt.")))
+                    .page(current.reading().isAtTask() ? current.programSummary() : Page.empty())
                     .done();
         }
         if (!solved.isEmpty()) {
@@ -86,7 +87,9 @@ public final class LessonNavigator {
             return solved.then(page);
         }
         boolean begun = current.session().hasLab()
-                && (was.step() > 0 || data.definitions().areWaiting(last.get()));
+                && (was.step() > 0
+                        || data.programs().origin(last.get()).isPresent()
+                        || data.definitions().areWaiting(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
     }
 
@@ -133,9 +136,15 @@ public final class LessonNavigator {
             suspended = Optional.empty();
             return show(unfinished.get()).then(note("Your attempt is as you left it. /retry starts a new one."));
         }
-        Optional<Standing.Lesson> earlier = data.unfinished()
-                .of(id)
-                .flatMap(any -> data.progress().standing().lesson(id.toString()));
+        Optional<Standing.Lesson> earlier = data.progress()
+                .standing()
+                .lesson(id.toString())
+                .filter(was -> data.unfinished().of(id).isPresent()
+                        || (was.mark() != Standing.Mark.PASSED
+                                && data.programs()
+                                        .of(id)
+                                        .filter(LearnerProgram::hasOwnCode)
+                                        .isPresent()));
         OpenLesson lesson = create(
                 id,
                 earlier.map(Standing.Lesson::seed).orElseGet(seeds::getAsLong),
@@ -224,7 +233,7 @@ public final class LessonNavigator {
     }
 
     private Page startingCode(LessonId stageBefore) {
-        Optional<LessonId> origin = data.definitions().origin(current.id());
+        Optional<LessonId> origin = data.programs().origin(current.id());
         if (origin.equals(Optional.of(current.id()))) {
             return Page.empty();
         }
@@ -241,7 +250,7 @@ public final class LessonNavigator {
 
     private Page showStep() {
         current.stepShown();
-        return current.reading().page();
+        return current.reading().page().then(current.reading().isAtTask() ? current.programSummary() : Page.empty());
     }
 
     private Page offerEarlierInputs() {
@@ -260,7 +269,9 @@ public final class LessonNavigator {
         OpenLesson lesson = suspended.get();
         Screen screen = host.screen();
         screen.show(Page.of(Span.warning(Message.of(
-                "Working here ends your unfinished attempt at {0} and clears its servers. Your lines are saved, and /restore runs them again when you return.",
+                solvedNote(lesson.id()).isEmpty()
+                        ? "Working here ends your unfinished attempt at {0} and clears its servers. Your lines are saved, and /restore runs them again when you return."
+                        : "{0} stays solved. Working here ends your later attempt at it and clears its servers. Your lines are saved, and /restore runs them again when you return.",
                 book.syllabus().shortName(lesson.id())))));
         if (screen.isAttended()
                 && !screen.ask(Translator.current().text("Continue? [y/N] "))

@@ -1,7 +1,5 @@
 package quorumbook.repl.workbook;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +15,11 @@ import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.page.Page;
 
 /** A lesson with its reading position and its session. It stores what happens in the session as the learner's data. */
 public final class OpenLesson {
@@ -26,6 +27,8 @@ public final class OpenLesson {
     private final long seed;
     private final AttemptSession session;
     private final Reading reading;
+    private final Optional<LearnerProgram> program;
+    private final Optional<ProgramEdits> edits;
     private Optional<String> earlierInputs = Optional.empty();
     private int savedInputs;
     private boolean offersRestore;
@@ -47,6 +50,22 @@ public final class OpenLesson {
         this.seed = seed;
         this.session = new AttemptSession(host, lab, seed, new Recorder(beforeStart));
         this.reading = new Reading(lesson, session.given().values(), step);
+        this.program = lab.flatMap(any -> data.programs().of(lesson.id()));
+        this.edits = program.map(each -> new ProgramEdits(each, session, reading));
+    }
+
+    /** Empty unless the lesson is a programming exercise. */
+    public Optional<LearnerProgram> program() {
+        return program;
+    }
+
+    public Optional<ProgramEdits> edits() {
+        return edits;
+    }
+
+    /** See {@link LearnerProgram#summary}. */
+    public Page programSummary() {
+        return program.map(LearnerProgram::summary).orElse(Page.empty());
     }
 
     public LessonId id() {
@@ -88,6 +107,10 @@ public final class OpenLesson {
         offeredCommand = Optional.of(command);
     }
 
+    public void endOffer() {
+        offeredCommand = Optional.empty();
+    }
+
     /** Ends the offer of that command, and returns whether there was one. */
     public boolean takeOffer(String command) {
         boolean wasOffered = offeredCommand.equals(Optional.of(command));
@@ -106,10 +129,14 @@ public final class OpenLesson {
         if (offersRestore && session.typed().all().isEmpty()) {
             return Optional.of("/restore");
         }
-        return reading.offered(question -> !session.hasExercise()
+        Optional<String> next = reading.offered(question -> !session.hasExercise()
                 || session.attemptNow()
                         .flatMap(attempt -> attempt.lockedIn(question))
                         .isPresent());
+        if (program.isPresent() && reading.isAtTask() && next.orElse("/check").equals("/check")) {
+            return Optional.of(program.get().hasOwnCode() ? "/check" : "/edit");
+        }
+        return next;
     }
 
     /** Takes note that {@code /restore} has run, and moves the offer past the last example among those inputs. */
@@ -174,16 +201,6 @@ public final class OpenLesson {
         return data.definitions().of(id());
     }
 
-    /** The learner's Java in that earlier stage; empty if they have none. */
-    public String codeOf(LessonId stage) {
-        return InputReader.write(data.definitions().of(stage));
-    }
-
-    /** See {@link LessonDefinitions#setAside}. */
-    public Optional<Path> setCodeAside(String code) throws IOException {
-        return data.definitions().setAside(id(), code);
-    }
-
     /** Files that are handed in for that lesson say so from now on. */
     public void noteAnswerOpened(LessonId lesson) {
         data.progress().write("answer", lesson, "");
@@ -191,18 +208,31 @@ public final class OpenLesson {
 
     /** The attempt as a file to hand in. */
     public String submission() throws InterruptedException {
-        return submission(SubmissionInputs.of(this));
+        return program.isPresent() ? submission(program.get().saved()) : submission(SubmissionInputs.of(this));
+    }
+
+    /** The same, with that version of the program. */
+    public String submission(ProgramSource code) {
+        return new ProgramSubmission(program.orElseThrow(), session, reading).text(code, header());
     }
 
     private String submission(List<String> inputs) {
-        boolean opened = data.progress().standing().hasOpenedAnswer(id().toString());
-        return Submission.header(id(), session)
-                + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line()
+        return header()
                 + InputReader.write(Submission.lines(inputs, session.given().values()));
+    }
+
+    private String header() {
+        boolean opened = data.progress().standing().hasOpenedAnswer(id().toString());
+        return Submission.header(id(), session) + (opened ? AnswerNote.OPENED : AnswerNote.NOT_OPENED).line();
     }
 
     /** Like {@link #submission()}, but empty if there is nothing to hand in. */
     public Optional<String> work() throws InterruptedException {
+        if (program.isPresent()) {
+            boolean hasWork = data.programs().origin(id()).isPresent()
+                    || !session.typed().all().isEmpty();
+            return hasWork ? Optional.of(submission()) : Optional.empty();
+        }
         List<String> inputs = SubmissionInputs.of(this);
         return inputs.isEmpty() ? Optional.empty() : Optional.of(submission(inputs));
     }
@@ -247,8 +277,21 @@ public final class OpenLesson {
         }
 
         @Override
-        public void javaEvaluated(String source) {
-            data.definitions().update(id(), source);
+        public boolean beforeJava(String source) throws InterruptedException {
+            return edits.isEmpty() || edits.get().beforeJava(source);
+        }
+
+        @Override
+        public void javaEvaluated(String source, Evaluation evaluation) {
+            edits.ifPresentOrElse(
+                    each -> each.afterJava(source, evaluation),
+                    () -> data.definitions().update(id(), source, List.of()));
+        }
+
+        @Override
+        public boolean dropped(String name) {
+            data.definitions().update(id(), "", List.of());
+            return edits.isPresent() && edits.get().drop(name);
         }
 
         @Override
@@ -285,7 +328,9 @@ public final class OpenLesson {
                     data.unfinished().archive(id());
                 }
                 savedInputs = typed.size();
-                saveUnfinished(Waits.between(typed));
+                saveUnfinished(Waits.between(typed).stream()
+                        .filter(input -> edits.isEmpty() || !edits.get().hasEntered(input))
+                        .toList());
                 if (isSolved) {
                     data.unfinished().archive(id());
                 }

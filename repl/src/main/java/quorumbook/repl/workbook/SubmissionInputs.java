@@ -28,10 +28,9 @@ final class SubmissionInputs {
         String java = typed.stream()
                 .filter(input -> Language.of(input) == Language.JAVA)
                 .collect(Collectors.joining("\n"));
-        boolean wantsJava =
-                !java.isEmpty() || (session.hasLab() && session.lab().programs() > 0);
+
         // Until the session starts, the interpreter has the definitions of another attempt.
-        if (!wantsJava || !session.isStarted()) {
+        if (java.isEmpty() || !session.isStarted()) {
             return typed;
         }
         String own = String.join("\n", lesson.definitions());

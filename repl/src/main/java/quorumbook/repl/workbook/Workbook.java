@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import quorumbook.labs.Lab;
@@ -26,6 +27,8 @@ import quorumbook.repl.runtime.Program;
 
 /** What a learner has at the prompt: the lessons, their stored data, and perhaps a playground. */
 public final class Workbook implements AutoCloseable {
+    private static final AtomicInteger COUNT = new AtomicInteger();
+
     private final Program program;
     private final Book book;
     private final MutedScreen screen;
@@ -55,7 +58,8 @@ public final class Workbook implements AutoCloseable {
         this.book = book;
         this.screen = new MutedScreen(screen);
         this.host = new SessionHost(clusters, Interpreters.of(program, this.screen), this.screen, book.answerWords());
-        this.data = LearnerData.open(book, journal, host);
+        this.data = LearnerData.open(
+                book, journal, program.run().folder().resolve("workbook-" + COUNT.incrementAndGet()), host);
         this.navigator = new LessonNavigator(book, host, data, seeds);
     }
 
@@ -102,6 +106,15 @@ public final class Workbook implements AutoCloseable {
     /** Where the page of the last failure is written if no browser can be opened. */
     public Path failureFile() {
         return program.places().data().resolve("failure.html");
+    }
+
+    public ProgramStore programs() {
+        return data.programs();
+    }
+
+    /** The program that input goes to. Empty in the playground, and in a lesson that asks for none. */
+    public Optional<LearnerProgram> openProgram() {
+        return playground.isPresent() ? Optional.empty() : lesson().program();
     }
 
     public Solutions solutions() {
@@ -154,6 +167,7 @@ public final class Workbook implements AutoCloseable {
     @Override
     public void close() {
         try {
+            programs().flush();
             endPlayground();
         } finally {
             host.close();

@@ -21,8 +21,8 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.repl.course.Book;
-import quorumbook.repl.engine.snippet.OpenedFiles;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.input.InputReader;
 import quorumbook.repl.site.SiteFolder;
 import quorumbook.repl.site.data.FailureExample;
 import quorumbook.repl.site.data.LessonData;
@@ -83,11 +83,17 @@ class FourthReleaseDataTest {
 
     @Test
     void theCopyOfAnOpenedFileIsRead() throws IOException {
-        OpenedFiles files = new OpenedFiles();
+        Book book = Book.of(
+                new Places(HOME, temporary.resolve("data"), temporary.resolve("state")),
+                Optional.of(RELEASED.resolve("course")));
+        ProgramOrigin origin = new ProgramOrigin(
+                new Starter(book, WRITE),
+                Optional.empty(),
+                new LessonFiles(copy("data").resolve("definitions")),
+                InputReader.FOR_VALID_JAVA);
 
-        new DefinitionSources(copy("data").resolve("definitions/shop/sign-write.jsh")).restore(files);
-
-        assertThat(files.texts().get("sign.jsh")).startsWith("// The sign of the shop.\n\nvoid show(");
+        assertThat(Starter.withoutTask(origin.migrated().orElseThrow()))
+                .startsWith("// The sign of the shop.\n\nvoid show(");
     }
 
     @Test

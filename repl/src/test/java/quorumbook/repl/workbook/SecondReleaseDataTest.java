@@ -19,7 +19,6 @@ import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.file.Places;
@@ -29,6 +28,7 @@ import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.run.Replay;
 import quorumbook.repl.grading.store.Store;
+import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.runtime.Program;
 
@@ -86,11 +86,19 @@ class SecondReleaseDataTest {
     void theSavedDefinitionsAreRead() throws IOException {
         Screen screen = PlainScreen.ofStandardStreams();
         try (Program program = Program.begin(places(), RuntimeChoice.PROCESSES);
-                Interpreters languages = Interpreters.of(program, screen)) {
-            LessonDefinitions definitions = new LessonDefinitions(
-                    Optional.of(copy("data").resolve("definitions")), any -> Optional.empty(), languages, screen);
-
-            assertThat(definitions.of(LessonId.of(NAMING)))
+                Workbook workbook = new Workbook(
+                        program,
+                        Book.in(HOME),
+                        screen,
+                        Optional.of(Journal.at(copy("data").resolve("progress.journal"))),
+                        () -> 1,
+                        program::clusters)) {
+            assertThat(ParsedInput.texts(workbook.programs()
+                            .of(LessonId.of(NAMING))
+                            .orElseThrow()
+                            .saved()
+                            .inputs()))
+                    .noneMatch(each -> each.contains("not written yet"))
                     .satisfiesExactly(
                             first -> assertThat(first).contains("String register("),
                             second -> assertThat(second).contains("List<String> lookup("));

@@ -78,9 +78,9 @@ public enum Command {
     DROP("/drop NAME…", "remove Java variables, methods or classes", Group.CODE, Scope.PROMPT),
     JOBS("/jobs [stop [NUMBER]]", "list or stop the consumers started with &", Group.CODE, Scope.PROMPT),
     SYSTEM("/system [ACTION…]", "start, kill and use copies of your project", Group.CODE, Scope.LESSON),
-    EDIT("/edit [FILE]", "write code in an editor, then run it", Group.CODE, Scope.PROMPT),
+    EDIT("/edit [FILE|--starter]", "write your program in an editor", Group.CODE, Scope.PROMPT),
     OPEN("/open FILE", "run a file as if you typed it", Group.CODE, Scope.PROMPT),
-    WATCH("/watch FILE", "run and check a file each time you save it", Group.CODE, Scope.LESSON),
+    WATCH("/watch [FILE]", "check your program each time you save it", Group.CODE, Scope.LESSON),
     SAVE("/save FILE", "save this attempt as a file to hand in", Group.HANDING_IN, Scope.LESSON),
     SUBMIT(
             "/submit [FOLDER|--class]",

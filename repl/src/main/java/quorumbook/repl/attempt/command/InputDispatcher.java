@@ -268,7 +268,10 @@ public final class InputDispatcher implements InputRunner {
         int before = interrupts.get();
         List<OptionalLong> zkSessions = session.interpreters().sessions();
         // Waiting for the servers does not count towards the time after which the input was stopped.
-        session.awaitReady();
+        if (!session.prepareFor(input)) {
+            session.typed().dropLast();
+            return false;
+        }
         session.interpreters().stopEndsProgram(!commands.isSubmission() || Typed.stopEndedProgram(input));
         long begun = System.nanoTime();
         Evaluation evaluation = session.java(input);

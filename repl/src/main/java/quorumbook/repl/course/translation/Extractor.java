@@ -60,7 +60,7 @@ public final class Extractor {
             new Area(
                     "ide",
                     REPL
-                            + "cli/(IdeCli|CheckCli|LabCli|Exercises)\\.java|.*/ide/TaskText\\.java|repl/src/main/resources/.*/ide/([A-Z]\\w+|pom)\\.txt"),
+                            + "cli/(IdeCli|CheckCli|LabCli|Exercises)\\.java|repl/src/main/resources/.*/ide/([A-Z]\\w+|pom)\\.txt"),
             new Area(
                     "graded-page",
                     REPL

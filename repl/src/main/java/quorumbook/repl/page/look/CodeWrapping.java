@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Breaks long lines of Java and of Kafka's tools between words, so that they mean the same when they are copied from the screen. */
-final class CodeWrapping {
+public final class CodeWrapping {
     private static final String INDENT = "    ";
     private static final String QUOTES = "\"\"\"";
     private static final String CONTINUED = " \\";
 
     private CodeWrapping() {}
 
-    static String of(String code, int width) {
+    public static String of(String code, int width) {
         List<String> lines = new ArrayList<>();
         boolean inTextBlock = false;
         for (String line : code.lines().toList()) {

@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.command;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.kit.Message;
@@ -12,6 +11,7 @@ import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
 
 /** Shows our answer to the exercise. In a project, it also chooses the code that a stage continues. */
@@ -19,12 +19,6 @@ final class AnswerCommand implements CommandHandler<Workbook> {
 
     private static final String PREVIOUS = "previous";
     private static final String MINE = "mine";
-
-    private final EditCommand editor;
-
-    AnswerCommand(EditCommand editor) {
-        this.editor = editor;
-    }
 
     @Override
     public List<String> choices(Workbook workbook, Words before) {
@@ -58,7 +52,11 @@ final class AnswerCommand implements CommandHandler<Workbook> {
                 yield reply;
             }
             case MINE -> {
-                String own = workbook.lesson().codeOf(before);
+                String own = workbook.programs()
+                        .of(before)
+                        .filter(LearnerProgram::hasOwnCode)
+                        .map(program -> program.saved().text())
+                        .orElse("");
                 yield own.isBlank()
                         ? Reply.refused(Message.of("You have no saved code from {0}.", before.name()))
                         : continueWith(workbook, own);
@@ -67,14 +65,10 @@ final class AnswerCommand implements CommandHandler<Workbook> {
         };
     }
 
-    private Reply continueWith(Workbook workbook, String code) throws IOException, InterruptedException {
-        workbook.session().awaitReady();
-        workbook.lesson()
-                .setCodeAside(editor.currentCode(workbook))
-                .ifPresent(file -> workbook.screen()
-                        .show(Page.of(
-                                Span.plain(Message.of("Your earlier code from this stage is saved as {0}.", file)))));
-        return editor.runAsDraft(workbook, code);
+    private static Reply continueWith(Workbook workbook, String code) throws InterruptedException {
+        workbook.session().start();
+        workbook.lesson().edits().orElseThrow().replaceWith(code);
+        return new SavedProgram(workbook).afterEdit();
     }
 
     private static Reply show(Workbook workbook) {

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.Submission;
@@ -21,7 +22,30 @@ import quorumbook.repl.workbook.web.BrowserLauncher;
 final class CheckAndSaveCommand implements CommandHandler<Workbook> {
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
-        Reply reply = checkAndSave(workbook, words);
+        if (workbook.openProgram().isEmpty() || CheckCommand.repeatsLastReport(workbook.session(), words)) {
+            return withOffer(workbook, checkAndSave(workbook, words, workbook.lesson()::work));
+        }
+        SavedProgram program = new SavedProgram(workbook);
+        Page errors = program.errors();
+        if (!errors.isEmpty()) {
+            return Reply.failed(errors);
+        }
+        workbook.session().start();
+        String actions = program.actions(false);
+        if (!actions.isEmpty()) {
+            return Reply.run(actions + "/check " + words.text());
+        }
+        if (!program.beginCheck()) {
+            return Reply.failed(Page.empty());
+        }
+        // The file may be saved again during the check, and only the checked text has passed.
+        return withOffer(
+                workbook,
+                checkAndSave(
+                        workbook, words, () -> Optional.of(workbook.lesson().submission(program.source()))));
+    }
+
+    private static Reply withOffer(Workbook workbook, Reply reply) {
         boolean passed = workbook.lesson()
                 .session()
                 .latestReport()
@@ -31,6 +55,13 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             return reply;
         }
         if (!passed) {
+            if (workbook.openProgram().isPresent()
+                    && workbook.session()
+                            .latestReport()
+                            .filter(report -> report.outcome() == Verdict.Outcome.FAIL)
+                            .isPresent()) {
+                workbook.lesson().offer("/edit");
+            }
             Page offer = FailureOffer.make(workbook, BrowserLauncher.hasDesktop());
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }
@@ -41,12 +72,13 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                                 : "/compare shows other solutions, and /quiz asks a few questions on this lesson."))));
     }
 
-    private static Reply checkAndSave(Workbook workbook, Words words) throws Exception {
+    private static Reply checkAndSave(Workbook workbook, Words words, Callable<Optional<String>> checkedWork)
+            throws Exception {
         OpenLesson lesson = workbook.lesson();
         boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), words);
         Reply reply = new CheckCommand().run(lesson.session(), words);
         // An exercise that was solved from another program leaves no work here.
-        Optional<String> work = repeats ? Optional.empty() : lesson.work();
+        Optional<String> work = repeats ? Optional.empty() : checkedWork.call();
         if (work.isEmpty()) {
             return reply;
         }

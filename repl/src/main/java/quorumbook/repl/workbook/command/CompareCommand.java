@@ -17,9 +17,11 @@ import quorumbook.repl.grading.prove.ProofException;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.DeclaredNames;
 import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.quiz.OtherSolution;
 import quorumbook.repl.workbook.quiz.ProgramComparison;
@@ -98,13 +100,20 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .done();
     }
 
-    /** A stored solution has every input of the attempt, because a grader repeats them all. */
+    /** A stored solution may have every input of the attempt, because a grader repeats them all. */
     private static String passedVersion(Workbook workbook, Lab lab, String solution) {
-        List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(solution);
+        String code = SubmittedProgram.of(solution).code();
+        List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(code);
         List<String> current = DeclaredNames.withoutReplaced(inputs, lab.programs() > 0);
         return current.equals(inputs)
-                ? OtherSolution.code(solution)
+                ? (lab.programs() > 0 ? withoutHeader(code) : OtherSolution.code(code))
                 : InputReader.write(current).stripTrailing();
+    }
+
+    private static String withoutHeader(String program) {
+        return Submission.withoutHeader(Starter.withoutTask(program))
+                .replaceAll("\\A(?://\n)+|(?://\n)+\\z", "")
+                .strip();
     }
 
     private static Page survived(ProgramComparison comparison) {

@@ -2,143 +2,142 @@ package quorumbook.repl.workbook.command;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
-import java.util.regex.Pattern;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.lessons.LessonId;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.text.NotTextException;
+import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.input.InputReader;
-import quorumbook.repl.input.Language;
-import quorumbook.repl.input.NormalizedText;
+import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.input.SolutionFiles;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen.EditResult;
-import quorumbook.repl.workbook.Draft;
-import quorumbook.repl.workbook.LessonDefinitions;
-import quorumbook.repl.workbook.Playground;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.LearnerProgram;
+import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
 
-/** Edits text in a full-screen editor and runs it. */
+/** Opens the exercise's program, or another file, in an editor. */
 final class EditCommand implements CommandHandler<Workbook> {
-    private final Map<LessonId, Draft> lessonDrafts = new HashMap<>();
-    private final Map<Playground, Draft> playgroundDrafts = new WeakHashMap<>();
+    private static final String STARTER = "--starter";
 
-    private String before(Workbook workbook, Words words) throws InterruptedException {
-        if (words.isEmpty()) {
-            return draft(workbook);
-        }
-        Path file = words.path();
-        try {
-            return Files.exists(file) ? SavedText.read(file) : newFile(workbook);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(OpenCommand.unreadable(file, e), e);
-        }
-    }
+    private final ScratchFiles scratch = new ScratchFiles();
 
-    /** In a later stage of a project, a new file begins with the program so far. */
-    private String newFile(Workbook workbook) throws InterruptedException {
-        return workbook.playground().isEmpty()
-                        && workbook.book().stageBefore(workbook.lesson().id()).isPresent()
-                ? draft(workbook)
-                : starter(workbook);
-    }
-
-    /** The draft of the stage before, with its comments, as long as this stage has all of its definitions. */
-    private Draft inherited(Workbook workbook, List<String> definitions) {
-        return workbook.book()
-                .stageBefore(workbook.lesson().id())
-                .map(lessonDrafts::get)
-                .filter(draft -> definitions.containsAll(draft.definitions()))
-                .orElse(Draft.EMPTY);
-    }
-
-    private static String starter(Workbook workbook) {
-        return workbook.playground().isPresent()
-                ? ""
-                : workbook.book()
-                        .starter(workbook.book().firstStage(workbook.lesson().id()))
-                        .orElse("");
-    }
-
-    /** The text of this lesson's last edit, with its comments and layout, and what was defined since. */
-    String currentCode(Workbook workbook) throws InterruptedException {
-        List<String> definitions = workbook.definitions();
-        Draft draft = workbook.playground()
-                .map(each -> playgroundDrafts.getOrDefault(each, Draft.EMPTY))
-                .orElseGet(() -> lessonDrafts.getOrDefault(workbook.lesson().id(), inherited(workbook, definitions)));
-        List<String> newer = definitions.stream()
-                .filter(each -> !draft.definitions().contains(each))
-                .toList();
-        return draft.text() + InputReader.write(newer);
-    }
-
-    private String draft(Workbook workbook) throws InterruptedException {
-        String text = currentCode(workbook);
-        return text.isBlank() ? starter(workbook) : text;
-    }
-
-    /** Leaves out what has run, so that the next edit does not run it again. Definitions and Java with errors stay. */
-    private void keepDraft(Workbook workbook, String edited) throws InterruptedException {
-        List<String> definitions = workbook.definitions();
-        List<String> accepted =
-                workbook.session().typed().all().stream().map(Typed::text).toList();
-        String text = "\n" + NormalizedText.of(edited).text().strip() + "\n";
-        for (String each : new InputReader(workbook.session().interpreters()::isUnfinished).split(edited)) {
-            String input = each.strip();
-            boolean stays = Language.of(input) == Language.JAVA
-                    && (!accepted.contains(input)
-                            || definitions.stream().anyMatch(one -> LessonDefinitions.isWrittenIn(input, one)));
-            if (!stays) {
-                text = text.replaceFirst("\n" + Pattern.quote(each.stripTrailing()) + "[ \t]*\n", "\n");
-            }
-        }
-        Draft draft = new Draft(text.substring(1), definitions);
-        workbook.playground()
-                .ifPresentOrElse(
-                        each -> playgroundDrafts.put(each, draft),
-                        () -> lessonDrafts.put(workbook.lesson().id(), draft));
+    @Override
+    public List<String> choices(Workbook workbook, Words before) {
+        return before.isEmpty() && workbook.openProgram().isPresent() ? List.of(STARTER) : List.of();
     }
 
     @Override
-    public Reply run(Workbook workbook, Words words) throws Exception {
+    public Reply run(Workbook workbook, Words words) throws InterruptedException {
         // If this ends another attempt, the learner must be asked before writing anything.
         workbook.session().start();
-        String before = before(workbook, words);
-        Path file = words.isEmpty() ? Files.createTempFile("quorumbook", ".jsh") : words.path();
-        if (words.isEmpty() || !Files.exists(file)) {
-            AtomicFiles.write(file, before);
+        if (words.text().equals(STARTER)) {
+            return restoreStarter(workbook);
         }
-        if (workbook.screen().edit(file, 1) != EditResult.SAVED) {
+        Optional<LearnerProgram> program = workbook.openProgram();
+        Path file = words.isEmpty()
+                ? program.map(each -> each.file().path())
+                        .orElse(workbook.programs().scratchFile(workbook.location()))
+                : words.path();
+        try {
+            if (program.isPresent() && (words.isEmpty() || OpenCommand.isProgram(workbook, file))) {
+                return editProgram(workbook, program.get());
+            }
+            return words.isEmpty() ? editScratch(workbook, file) : editFile(workbook, file);
+        } catch (IOException e) {
             return Reply.refused(
-                    "Nothing was saved, so nothing was run. If no editor opened, write a file and run it with /open FILE.");
+                    e instanceof NotTextException || Files.isDirectory(file)
+                            ? SavedText.unreadable(file, e)
+                            : Texts.of("Cannot write {0} ({1}).", file, Submission.why(e)));
         }
-        String text = SavedText.read(file);
-        if (!words.isEmpty()) {
-            workbook.session().interpreters().files().add(file, text);
-            return Reply.run(SolutionFiles.submission(file, text));
-        }
-        Files.delete(file);
-        return runAsDraft(workbook, text);
     }
 
-    /** Runs the text, and shows it at the next edit. */
-    Reply runAsDraft(Workbook workbook, String text) {
-        Iterator<String> once = List.of(text).iterator();
-        return Reply.runAll(() -> {
-            if (once.hasNext()) {
-                return Optional.of(once.next());
+    private static Reply restoreStarter(Workbook workbook) {
+        if (workbook.openProgram().isEmpty()) {
+            return Reply.refused("Only a programming exercise has a starter.");
+        }
+        workbook.lesson().edits().orElseThrow().replaceWithStarter();
+        workbook.lesson().offer("/edit");
+        return Reply.done(Page.of(Span.good("Your program is the starter again. /edit opens it.")));
+    }
+
+    private static Reply editProgram(Workbook workbook, LearnerProgram program) throws IOException {
+        program.file().create();
+        ProgramSource before = program.saved();
+        List<CompileProblem> errors = program.hasOwnCode() ? program.errors(before) : List.of();
+        Path file = program.file().path();
+        return switch (workbook.screen().edit(file, firstLine(errors, before.text()))) {
+            case SAVED -> new SavedProgram(workbook).afterEdit();
+            case NOT_SAVED ->
+                Reply.done(Page.of(Span.plain(Texts.of(
+                        "The editor did not change {0}.", program.file().name()))));
+            case STILL_OPEN -> {
+                workbook.lesson().offer("/check");
+                yield Reply.done(Page.of(
+                        Span.plain("Save the file in your editor, then type /check. /watch checks it at each save.")));
             }
-            keepDraft(workbook, text);
-            return Optional.empty();
-        });
+            case NO_EDITOR ->
+                Reply.refused(Texts.of("No editor can open here. Write your program in {0}, then type /check.", file));
+        };
+    }
+
+    private static int firstLine(List<CompileProblem> errors, String text) {
+        return errors.isEmpty() ? Starter.lineToEdit(text) : errors.get(0).line();
+    }
+
+    private static Reply editFile(Workbook workbook, Path file) throws IOException, InterruptedException {
+        boolean isNew = createIfMissing(workbook, file);
+        String before = SavedText.read(file);
+        EditResult result = workbook.screen()
+                .edit(file, firstLine(isNew ? List.of() : OpenCommand.errors(workbook, file, before), before));
+        if (result != EditResult.SAVED) {
+            if (isNew
+                    && result != EditResult.STILL_OPEN
+                    && Files.exists(file)
+                    && SavedText.read(file).equals(before)) {
+                Files.delete(file);
+            }
+            return notRun(result, file);
+        }
+        String text = SolutionFiles.read(file);
+        List<CompileProblem> errors = OpenCommand.errors(workbook, file, text);
+        OpenCommand.beforeRunning(workbook, file, text);
+        return errors.isEmpty() ? Reply.run(text) : Reply.failed(CompileErrors.page(errors));
+    }
+
+    /** A new file begins with the program so far. Returns whether it was created. */
+    static boolean createIfMissing(Workbook workbook, Path file) throws IOException {
+        boolean isMissing = !Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+        if (isMissing) {
+            AtomicFiles.write(
+                    file,
+                    workbook.openProgram()
+                            .map(program -> program.saved().text())
+                            .orElseGet(() -> ScratchFiles.starter(workbook)));
+        }
+        return isMissing;
+    }
+
+    private Reply editScratch(Workbook workbook, Path file) throws IOException, InterruptedException {
+        scratch.addDefinitions(workbook, file);
+        EditResult result = workbook.screen().edit(file, 1);
+        return result == EditResult.SAVED ? scratch.run(workbook, file) : notRun(result, file);
+    }
+
+    private static Reply notRun(EditResult result, Path file) {
+        return result == EditResult.STILL_OPEN
+                ? Reply.done(
+                        Page.of(Span.plain(Texts.of("Save the file in your editor, then run it with /open {0}", file))))
+                : Reply.refused(
+                        "Nothing was saved, so nothing was run. If no editor opened, write a file and run it with /open FILE.");
     }
 }

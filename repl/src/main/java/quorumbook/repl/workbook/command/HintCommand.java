@@ -7,12 +7,14 @@ import java.util.Optional;
 import quorumbook.labs.Check;
 import quorumbook.labs.Report;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
+import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
 
 /** Climbs the ladder of hints of the check that failed, a rung at a time. */
@@ -21,6 +23,13 @@ final class HintCommand implements CommandHandler<Workbook> {
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
+        Page errors = workbook.openProgram()
+                .filter(LearnerProgram::hasOwnCode)
+                .map(any -> new SavedProgram(workbook).errors())
+                .orElse(Page.empty());
+        if (!errors.isEmpty()) {
+            return Reply.done(errors);
+        }
         Optional<String> check = workbook.session()
                 .latestReport()
                 .map(HintCommand::firstFailed)
@@ -30,6 +39,16 @@ final class HintCommand implements CommandHandler<Workbook> {
                         .findFirst());
         if (check.isEmpty()) {
             return Reply.done(Page.of(Span.good("Nothing failed in the last check, so there is no hint.")));
+        }
+        if (workbook.session()
+                .latestReport()
+                .map(Report::history)
+                .filter(RequiredMethods::wereNotCallable)
+                .isPresent()) {
+            return Reply.done(
+                    Page.of(
+                            Span.plain(
+                                    "The last check could not call your program. Correct the error that it showed, then type /check.")));
         }
         List<String> ladder = workbook.lesson().content().hints(check.get());
         String key = workbook.lesson().id() + " " + workbook.session().given().seed() + " " + check.get();

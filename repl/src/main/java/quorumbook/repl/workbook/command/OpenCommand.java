@@ -2,16 +2,19 @@ package quorumbook.repl.workbook.command;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.kit.Message;
-import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.MainMethod;
 import quorumbook.repl.input.ShellWords;
@@ -20,7 +23,7 @@ import quorumbook.repl.workbook.Workbook;
 
 /** Runs a file as if it were typed. The words after a Java file are the arguments of its {@code main}. */
 final class OpenCommand implements CommandHandler<Workbook> {
-    private static final Pattern WITH_ARGUMENTS = Pattern.compile("(.+?\\.(?:java|jsh)\"?)\\s+(.+)");
+    private static final Pattern WITH_ARGUMENTS = Pattern.compile("(.+?\\.(?:java|jsh)[\"']?)\\s+(.+)");
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
@@ -31,9 +34,11 @@ final class OpenCommand implements CommandHandler<Workbook> {
         boolean hasArguments = split.matches() && !new File(words.text()).exists();
         Path file = (hasArguments ? new Words(split.group(1)) : words).path();
         try {
+            if (isProgram(workbook, file) && !hasArguments) {
+                return new SavedProgram(workbook).afterEdit();
+            }
             String text = SolutionFiles.read(file);
-            workbook.session().interpreters().files().add(file, text);
-            ResourceFolder.advice(file, text).ifPresent(workbook.screen()::show);
+            beforeRunning(workbook, file, text);
             if (!hasArguments) {
                 return Reply.run(text);
             }
@@ -46,14 +51,30 @@ final class OpenCommand implements CommandHandler<Workbook> {
         } catch (NoSuchFileException e) {
             return Reply.refused(Message.of("There is no file {0}.", file));
         } catch (IOException e) {
-            return Reply.refused(unreadable(file, e));
+            return Reply.refused(SavedText.unreadable(file, e));
         }
     }
 
-    static String unreadable(Path file, IOException cause) {
-        String reason = cause instanceof NotTextException notText
-                ? notText.problem(Message.of("it"), Message::of)
-                : String.valueOf(cause.getMessage());
-        return Message.of("Cannot read {0} ({1}).", file, reason);
+    /** Whether the path names the open exercise's own file. */
+    static boolean isProgram(Workbook workbook, Path file) throws IOException {
+        Optional<Path> own =
+                workbook.openProgram().map(program -> program.file().path());
+        return own.isPresent() && Files.exists(own.get()) && Files.exists(file) && Files.isSameFile(own.get(), file);
+    }
+
+    /** Lets the program take over the file's code, and failures name its lines. */
+    static void beforeRunning(Workbook workbook, Path file, String text) throws InterruptedException {
+        if (workbook.openProgram().isPresent()) {
+            workbook.lesson().edits().orElseThrow().beforeOpening(String.valueOf(file.getFileName()), text);
+        }
+        workbook.session().interpreters().files().add(file, text);
+        ResourceFolder.advice(file, text).ifPresent(workbook.screen()::show);
+    }
+
+    /** The compile errors of a file that is to become the program. Empty where there is no program. */
+    static List<CompileProblem> errors(Workbook workbook, Path file, String text) {
+        return workbook.openProgram()
+                .map(program -> program.errorsOfOtherFile(String.valueOf(file.getFileName()), text))
+                .orElse(List.of());
     }
 }

@@ -13,6 +13,7 @@ import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.SubmissionCommands;
 import quorumbook.repl.attempt.command.SystemCommand;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.workbook.Playground;
 import quorumbook.repl.workbook.Workbook;
@@ -67,9 +68,8 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     }
 
     private void registerCodeHandlers() {
-        EditCommand edit = new EditCommand();
-        handlers.put(Command.EDIT, edit);
-        handlers.put(Command.ANSWER, new AnswerCommand(edit));
+        handlers.put(Command.EDIT, new EditCommand());
+        handlers.put(Command.ANSWER, new AnswerCommand());
         handlers.put(Command.VARS, new VarsCommand());
         handlers.put(Command.LIST, new ListCommand());
         handlers.put(Command.DROP, new OnSession(new DropCommand()));
@@ -105,6 +105,12 @@ final class PromptCommands implements CommandSet, AutoCloseable {
 
     @Override
     public Reply run(Command command, Words words) throws Exception {
+        boolean startsProgram = command == Command.SYSTEM && words.first().equals("start");
+        if ((startsProgram || command == Command.LIST || command == Command.VARS)
+                && !SavedProgram.loadIfWritten(workbook)
+                && startsProgram) {
+            return Reply.failed(Page.empty());
+        }
         if (!command.controlsServers()) {
             return handler(command).run(workbook, words);
         }

@@ -14,6 +14,7 @@ import quorumbook.repl.attempt.command.Words;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
+import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Span;
@@ -139,6 +140,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
 
     private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
         OpenLesson lesson = workbook.lesson();
+        lesson.edits().ifPresent(edits -> edits.setPastedText(text));
         AttemptSession session = workbook.session();
         Turn turn = commands.web()
                 .around(

@@ -31,6 +31,6 @@ final class TaskCommand implements CommandHandler<Workbook> {
                         report ->
                                 page.line(Span.title("Your last check")).page(Verdicts.brief(report, any -> List.of())),
                         () -> page.line(Span.plain("You have not checked this attempt yet.")));
-        return Reply.done(page.done());
+        return Reply.done(page.page(workbook.lesson().programSummary()).done());
     }
 }

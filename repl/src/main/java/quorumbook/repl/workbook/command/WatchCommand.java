@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
+import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.attempt.command.Words;
+import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.JavaSources;
@@ -19,24 +23,39 @@ import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.LearnerProgram;
 import quorumbook.repl.workbook.Workbook;
 
-/** Runs and judges a file each time it is saved, from the exercise's beginning: for those who have an editor of their own. */
+/** Checks a file each time it is saved. A file other than the exercise's program is first run from the exercise's beginning. */
 final class WatchCommand implements CommandHandler<Workbook> {
     private static final Duration A_WHILE = Duration.ofHours(1);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     @Override
     public Reply run(Workbook workbook, Words words) throws Exception {
-        if (words.isEmpty()) {
+        Optional<LearnerProgram> program = workbook.openProgram();
+        if (words.isEmpty() && program.isEmpty()) {
             return Reply.refused("Which file? /watch my-answer.jsh");
         }
         workbook.session().exercise(); // says what to do where there is none
-        Path file = words.path();
+        Path file = words.isEmpty() ? program.orElseThrow().file().path() : words.path();
         if (Files.isDirectory(file)) {
             return Reply.refused(Message.of("{0} is a folder. /watch takes one file.", file));
         }
-        Saved saved = new Saved(workbook, file);
+        Saved saved = new Saved(workbook, file, words.isEmpty() || OpenCommand.isProgram(workbook, file));
+        try {
+            if (saved.isProgram) {
+                Page summary = workbook.lesson().programSummary();
+                String first = saved.text();
+                saved.latest = program.orElseThrow().hasOwnCode() ? "" : first;
+                workbook.screen().show(summary);
+            } else if (program.isPresent() && EditCommand.createIfMissing(workbook, file)) {
+                workbook.screen().show(Page.of(Span.plain(Message.of("Created {0}. Write your program there.", file))));
+                saved.latest = saved.text();
+            }
+        } catch (IOException e) {
+            return Reply.refused(Message.of("Cannot write {0} ({1}).", file, Submission.why(e)));
+        }
         return Reply.runAll(saved::next);
     }
 
@@ -44,10 +63,12 @@ final class WatchCommand implements CommandHandler<Workbook> {
     private static final class Saved {
         private final Workbook workbook;
         private final Path file;
+        private final boolean isProgram;
         private String latest = "";
         private boolean unreadable;
 
-        Saved(Workbook workbook, Path file) {
+        Saved(Workbook workbook, Path file, boolean isProgram) {
+            this.isProgram = isProgram;
             this.workbook = workbook;
             this.file = file;
         }
@@ -57,7 +78,11 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 if (!awaitChange()) {
                     return Optional.of(FailureOffer.COMMAND);
                 }
-            } while (!compiles());
+            } while (!isProgram && !compiles());
+            if (isProgram) {
+                // The attempt goes on, with its predictions and topics.
+                return Optional.of("/check");
+            }
             long lines = JavaSources.of(latest)
                     .filter(JavaSources::isMarked)
                     .map(sources -> sources.files().get(0).text())
@@ -68,13 +93,19 @@ final class WatchCommand implements CommandHandler<Workbook> {
                     .show(Page.of(
                             Span.faint(Message.of("{0}, {1} lines, from the exercise's beginning:", file, lines))));
             workbook.navigator().reset();
-            workbook.session().interpreters().files().add(file, latest);
-            ResourceFolder.advice(file, latest).ifPresent(workbook.screen()::show);
+            OpenCommand.beforeRunning(workbook, file, latest);
             return Optional.of(latest + "\n/check\n");
         }
 
         /** An IDE saves half-written code by itself. That shows its errors, and does not reset the attempt. */
         private boolean compiles() throws InterruptedException {
+            if (workbook.openProgram().isPresent()) {
+                List<CompileProblem> errors = OpenCommand.errors(workbook, file, latest);
+                if (!errors.isEmpty()) {
+                    workbook.screen().show(CompileErrors.page(errors));
+                }
+                return errors.isEmpty();
+            }
             if (JavaSources.of(latest).filter(JavaSources::isMarked).isEmpty()) {
                 return true;
             }
@@ -99,7 +130,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                             Files.exists(file)
                                     ? "watching {0}: save it to run it, Ctrl-C ends"
                                     : "there is no {0}: save it to run it, Ctrl-C ends",
-                            file));
+                            isProgram ? String.valueOf(file.getFileName()) : file));
             Optional<String> unchanged = Optional.of(latest);
             Optional<String> seen = unchanged;
             while (seen.equals(unchanged)) {

@@ -21,7 +21,7 @@ import quorumbook.repl.workbook.Workbook;
 @Tag("smoke")
 class DefinitionsIT extends AtThePrompt {
     private static final LessonId TREE = LessonId.of("zookeeper/tree");
-    private static final LessonId COUNTER = LessonId.of("zookeeper/compare-and-set");
+    private static final LessonId KINDS = LessonId.of("zookeeper/node-kinds");
 
     private final List<String> offeredToEdit = new ArrayList<>();
     private String addedInEditor = "";
@@ -48,7 +48,7 @@ class DefinitionsIT extends AtThePrompt {
         restart();
         workbook.navigator().open(TREE);
         dialogue.submitAll("int unused() { return 1; }\nint used() { return 2; }");
-        workbook.navigator().open(COUNTER);
+        workbook.navigator().open(KINDS);
         dialogue.submitAll("int own() { return used(); }\nint broken = \"text\";\nSystem.out.println(\"typed\");");
 
         addedInEditor = "System.out.println(\"ed\" + \"ited\");\n";
@@ -66,7 +66,7 @@ class DefinitionsIT extends AtThePrompt {
     @Test
     void definitionsAreBackAfterARestart() {
         restart();
-        workbook.navigator().open(COUNTER);
+        workbook.navigator().open(KINDS);
         dialogue.submitAll("int twice(int n) { return 2 * n; }\nrecord Box(int size) {}\nBox box = new Box(21)");
 
         restart();

@@ -19,6 +19,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.Book;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Starter;
 import quorumbook.repl.workbook.Workbook;
 
 /** A learner works through the project that docs/courses.md shows. Its Java is read from that page. */
@@ -79,14 +80,19 @@ class ProjectIT extends AtThePrompt {
         assertThat(workbook.lesson().submission()).contains(OWN);
 
         dialogue.submitAll("int attempts() { return 3; }\n/edit\n/answer previous");
-        assertThat(workbook.definitions()).containsExactly(OWN.replace("mine", "model"));
-        assertThat(folder.resolve("data/definitions/shop/sign-retry.1.jsh"))
+        assertThat(code()).isEqualTo(OWN.replace("mine", "model"));
+        assertThat(folder.resolve("data/programs/shop/sign-retry.1.jsh"))
                 .content()
                 .contains(OWN, "attempts()", BROKEN);
         assertThat(workbook.standing().hasOpenedAnswer(FIRST.toString())).isTrue();
 
         dialogue.submit("/answer mine");
-        assertThat(workbook.definitions()).containsExactly(OWN);
+        assertThat(code()).isEqualTo(OWN);
+    }
+
+    private String code() {
+        return Starter.withoutTask(workbook.openProgram().orElseThrow().saved().text())
+                .strip();
     }
 
     @Test

@@ -68,11 +68,11 @@ class TwoWorkbooksIT {
     void theDefinitionsOfBothAreKept() throws IOException {
         Terminal a = new Terminal();
         Terminal b = new Terminal();
-        b.type("/goto compare-and-set\n1 + 1");
+        b.type("/goto node-kinds\n1 + 1");
         Path file = Files.writeString(folder.resolve("mine.jsh"), "int fromA() { return 1; }\n");
-        a.type("/goto compare-and-set\n/open " + file + "\nint dropped = 0;\nint both() { return 1; }");
+        a.type("/goto node-kinds\n/open " + file + "\nint dropped = 0;\nint both() { return 1; }");
         b.type("int fromB() { return 2; }");
-        assertThat(b.type("int both() { return 2; }")).contains("another workbook", "compare-and-set.1.jsh");
+        assertThat(b.type("int both() { return 2; }")).contains("another workbook", "node-kinds.1.jsh");
         a.type("int laterA() { return 3; }\n/drop dropped");
         closeAll();
 
@@ -80,16 +80,15 @@ class TwoWorkbooksIT {
                 .contains("fromA", "fromB", "laterA", "both() { return 2; }")
                 .doesNotContain("dropped", "both() { return 1; }");
         Path definitions = folder.resolve("definitions/zookeeper");
-        assertThat(definitions.resolve("compare-and-set.1.jsh")).content().contains("both() { return 1; }");
-        assertThat(definitions.resolve("compare-and-set.jsh.opened/mine.jsh")).exists();
+        assertThat(definitions.resolve("node-kinds.1.jsh")).content().contains("both() { return 1; }");
     }
 
     @Test
     void aVariableIsStoredAfterTheMethodThatItCalls() {
         Terminal a = new Terminal();
         Terminal b = new Terminal();
-        b.type("/goto compare-and-set\n1 + 1");
-        a.type("/goto compare-and-set\nint size() { return 1; }\nint n = size();");
+        b.type("/goto node-kinds\n1 + 1");
+        a.type("/goto node-kinds\nint size() { return 1; }\nint n = size();");
         b.type("int fromB() { return 2; }");
         a.type("int size() { return 41; }");
         closeAll();
@@ -101,8 +100,8 @@ class TwoWorkbooksIT {
     void aFailedWriteLosesTheDefinitionsOfNeither() throws IOException {
         Terminal a = new Terminal();
         Terminal b = new Terminal();
-        a.type("/goto compare-and-set\n1 + 1");
-        b.type("/goto compare-and-set\nint fromB() { return 2; }");
+        a.type("/goto node-kinds\n1 + 1");
+        b.type("/goto node-kinds\nint fromB() { return 2; }");
         a.type("int first() { return 1; }");
         Path lock = folder.resolve("definitions/.lock");
         Files.delete(lock);
@@ -111,7 +110,7 @@ class TwoWorkbooksIT {
         Files.delete(lock);
         a.type("int later() { return 1; }");
 
-        assertThat(folder.resolve("definitions/zookeeper/compare-and-set.jsh"))
+        assertThat(folder.resolve("definitions/zookeeper/node-kinds.jsh"))
                 .content()
                 .contains("fromB", "first", "failed", "later");
     }

@@ -1,4 +1,4 @@
-package quorumbook.repl.ide;
+package quorumbook.repl.workbook;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,16 +14,15 @@ import quorumbook.lessons.Lesson;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.SolutionFiles;
-import quorumbook.repl.workbook.Reading;
 
 /**
- * A lesson's task as Markdown for a reader who has only the IDE project. It leaves out how to try a program at the prompt, and adds
+ * A lesson's task as Markdown for a reader who has only a source file. It leaves out how to try a program at the prompt, and adds
  * the questions and tables that the lesson has shown earlier. It goes by code spans and punctuation, so it works in any language.
  *
  * @param lesson in the current language
  * @param methods those that the learner is to write
  */
-record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
+public record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
     /** Its translation is the word that lessons use. A paragraph without a translation has the English. */
     private static final String PROMPT = "the prompt";
 
@@ -39,7 +38,35 @@ record TaskText(Lesson lesson, String solutionClass, String testClass, List<Stri
         return Pattern.compile("(?s)(?:`[^`]*+`|\\w++|.)+?(?:" + punctuation + "|\\z)\\s*");
     }
 
-    String markdown() {
+    /**
+     * The signature and the rules, without the paragraphs at the end that describe the check.
+     *
+     * @param english decides where those begin; a translation has the same paragraphs
+     */
+    String rules(Lesson english) {
+        List<String> original = firstSection(english);
+        List<String> parts = firstSection(lesson);
+        int end = (int) original.stream()
+                .takeWhile(part -> !part.startsWith("`/check`"))
+                .count();
+        for (int at = end; at < original.size(); at++) {
+            if (original.get(at).contains("must")) {
+                end = at + (original.get(at).endsWith(":") ? 2 : 1);
+            }
+        }
+        return parts.stream()
+                .limit(parts.size() == original.size() ? end : parts.size())
+                .map(this::adapted)
+                .filter(Predicate.not(String::isBlank))
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static List<String> firstSection(Lesson lesson) {
+        String task = Reading.task(lesson).translatedText().replaceFirst("^#.*", "");
+        return matches(PART, task.split("\n(?=## )", -1)[0]).map(String::strip).toList();
+    }
+
+    public String markdown() {
         String task = Reading.task(lesson).translatedText().replaceFirst("^#.*", "");
         List<String> parts = new ArrayList<>();
         if (!sql().isEmpty()) {
@@ -65,7 +92,7 @@ record TaskText(Lesson lesson, String solutionClass, String testClass, List<Stri
     }
 
     /** The statements with which the lesson's examples create and fill the tables that the task names. */
-    List<String> sql() {
+    public List<String> sql() {
         String task = Reading.task(lesson).translatedText();
         return lesson.runs().stream()
                 .flatMap(run -> TABLE_STATEMENT.matcher(run.source()).results())

@@ -1,0 +1,121 @@
+package quorumbook.repl.input;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * An input with what it declares and what it uses.
+ *
+ * @param keys see {@link DeclaredNames#of}; empty for a statement or a command
+ * @param uses a method's name ends with an opening parenthesis
+ */
+public record ParsedInput(String text, Set<String> keys, Set<String> uses) {
+    public static ParsedInput of(String input) {
+        String text = input.strip();
+        if (Language.of(text) != Language.JAVA) {
+            return new ParsedInput(text, Set.of(), Set.of());
+        }
+        Set<String> keys = DeclaredNames.of(text);
+        // A syntax error in the body does not hide what is being declared.
+        return new ParsedInput(
+                text,
+                keys.isEmpty() && text.contains("{") ? DeclaredNames.of(heading(text) + " {}") : keys,
+                UsedNames.in(text));
+    }
+
+    private static String heading(String java) {
+        return JavaOutline.of(java).code().replaceFirst("(?s)\\{.*", "");
+    }
+
+    /** A method's heading on one line, without its {@code throws} clause. */
+    public String signature() {
+        return heading(text)
+                .replaceAll("\\s+", " ")
+                .replace("( ", "(")
+                .replaceFirst(" throws .*", "")
+                .strip();
+    }
+
+    public boolean isDeclaration() {
+        return !keys.isEmpty();
+    }
+
+    public boolean isVariable() {
+        return isDeclaration() && keys.stream().allMatch(key -> key.startsWith(DeclaredNames.VARIABLE));
+    }
+
+    public boolean isImport() {
+        return isDeclaration() && keys.stream().allMatch(key -> key.startsWith("import "));
+    }
+
+    public boolean isMethod() {
+        return keys.stream().anyMatch(key -> key.contains("("));
+    }
+
+    /** Whether a brace, a comment or a text block is left open. */
+    public boolean isUnclosed() {
+        return JavaOutline.of(text).isOpen();
+    }
+
+    /** What it declares, by the names that {@code /drop} takes. */
+    public Set<String> names() {
+        return keys.stream().map(ParsedInput::name).collect(Collectors.toSet());
+    }
+
+    private static String name(String key) {
+        return key.replaceFirst("\\(.*", "").replaceFirst(key.endsWith("*") ? ".* " : ".*[ .]", "");
+    }
+
+    /** The names of its methods, or of the methods of its classes. A check can call either. */
+    public Set<String> methods() {
+        return isMethod()
+                ? names()
+                : JavaSources.of(text).map(JavaSources::files).orElse(List.of(new JavaFile("", text))).stream()
+                        .flatMap(file -> file.types().stream())
+                        .flatMap(MainMethod::methods)
+                        .filter(method -> method.getReturnType() != null)
+                        .map(method -> method.getName().toString())
+                        .collect(Collectors.toSet());
+    }
+
+    public boolean redefines(ParsedInput other) {
+        return !Collections.disjoint(keys, other.keys);
+    }
+
+    /** It compares names, so all overloads count. An import that ends in a star always counts. */
+    public boolean needs(ParsedInput other) {
+        return other.keys.stream()
+                .anyMatch(key -> key.endsWith("*")
+                        || uses.contains(key.contains("(") ? name(key) + "(" : name(key))
+                        || (other.isImport() && uses.contains(name(key) + "(")));
+    }
+
+    /** The candidates that the users need, directly or through other candidates, in their given order. */
+    public static List<ParsedInput> neededBy(List<ParsedInput> users, List<ParsedInput> candidates) {
+        List<ParsedInput> reached = new ArrayList<>(users);
+        Set<ParsedInput> needed = new HashSet<>();
+        for (int next = 0; next < reached.size(); next++) {
+            for (ParsedInput each : candidates) {
+                if (reached.get(next).needs(each) && needed.add(each)) {
+                    reached.add(each);
+                }
+            }
+        }
+        return candidates.stream().filter(needed::contains).toList();
+    }
+
+    public static List<String> texts(List<ParsedInput> inputs) {
+        return inputs.stream().map(ParsedInput::text).toList();
+    }
+
+    /** With the semicolon that the prompt does not insist on. */
+    public String terminated() {
+        return (isVariable() || isImport()) && !JavaOutline.of(text).code().endsWith(";")
+                ? InputReader.withSemicolon(text)
+                : text;
+    }
+}

@@ -1,0 +1,248 @@
+package quorumbook.repl.workbook;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.engine.result.CompileProblem;
+import quorumbook.repl.engine.result.Evaluation;
+import quorumbook.repl.engine.result.Result;
+import quorumbook.repl.engine.shell.ProgramCompiler;
+import quorumbook.repl.engine.snippet.OpenedFiles;
+import quorumbook.repl.file.SavedText;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.SubmittedProgram;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.Tone;
+import quorumbook.repl.page.failure.SourceFile;
+
+/** The learner's program for one exercise: what its file says, whether that compiles, and loading it into the Java session. */
+public final class LearnerProgram {
+    private final Starter starter;
+    private final LessonId lesson;
+    private final ProgramFile file;
+    private final SessionHost host;
+    private final ProgramLoader loader;
+    private final InputReader reader;
+
+    // The live page reads these from its own threads.
+    private volatile Optional<ProgramFile.Saved> checked = Optional.empty();
+    private volatile List<String> helpers = List.of();
+
+    private @Nullable ProgramSource latest;
+
+    /** The last text of each other file that was opened, by its name. */
+    private final Map<String, String> opened = new HashMap<>();
+
+    /** The text that was last copied from another file, with that file's name. */
+    private Map<String, String> copied = Map.of();
+
+    LearnerProgram(Starter starter, ProgramFile file, SessionHost host, ProgramLoader loader) {
+        this.starter = starter;
+        this.lesson = starter.lesson();
+        this.file = file;
+        this.host = host;
+        this.loader = loader;
+        this.reader = new InputReader(host.interpreters()::isUnfinished);
+    }
+
+    public ProgramFile file() {
+        return file;
+    }
+
+    Starter starter() {
+        return starter;
+    }
+
+    ProgramLoader loader() {
+        return loader;
+    }
+
+    /** @throws IllegalArgumentException if the file cannot be read; the message is for the learner */
+    public ProgramSource saved() {
+        try {
+            return parse(file.read().text());
+        } catch (IOException e) {
+            throw new IllegalArgumentException(SavedText.unreadable(file.path(), e), e);
+        }
+    }
+
+    ProgramSource parse(String text) {
+        if (latest == null || !latest.text().equals(text)) {
+            latest = new ProgramSource(text, reader);
+        }
+        return latest;
+    }
+
+    /** A file that cannot be read counts, because Quorumbook has not written it. */
+    public boolean hasOwnCode() {
+        try {
+            return !file.isUntouched();
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
+    /** Creates the file, and returns the lines that end the task: what to write, and where. */
+    public Page summary() {
+        Page.Writing page = Page.writing().gap();
+        List<ParsedInput> methods = starter.requiredMethods();
+        if (!methods.isEmpty()) {
+            page.line(Span.strong("What to write:"));
+            methods.forEach(each -> page.indented(6, Span.code("  " + each.signature())));
+        }
+        try {
+            file.create();
+        } catch (IOException e) {
+            page.line(Span.warning(Texts.of("Cannot write {0} ({1}).", file.path(), Submission.why(e))));
+        }
+        if (host.screen().isAttended()) {
+            compiler().warmUp();
+        }
+        // Wrapping would break the path.
+        return page.line(Span.strong("Your program is this file. Open it with /edit, or in any editor:"))
+                .verbatim(Tone.PLAIN, "  " + file.path())
+                .done();
+    }
+
+    Set<String> requiredNames() {
+        return starter.requiredNames();
+    }
+
+    /** A method of an example or of another lesson must never be checked in place of one that the file lacks. */
+    boolean hasRequiredName(ParsedInput definition) {
+        return definition.isMethod() && !Collections.disjoint(definition.names(), requiredNames());
+    }
+
+    /** Reads from the session what the program may use. */
+    List<ParsedInput> availableHelpers() {
+        List<ParsedInput> available = loader.helpers(lesson).stream()
+                .filter(each -> !hasRequiredName(each))
+                .toList();
+        helpers = ParsedInput.texts(available);
+        return available;
+    }
+
+    /** The definitions from outside that these inputs use. */
+    List<ParsedInput> helpersOf(List<ParsedInput> inputs) {
+        return ParsedInput.neededBy(
+                inputs,
+                availableHelpers().stream()
+                        .filter(each -> inputs.stream().noneMatch(each::redefines))
+                        .toList());
+    }
+
+    /** The definitions from outside the file that it may use. Any thread may call it, and it never blocks. */
+    public List<String> helpers() {
+        return helpers;
+    }
+
+    /** The text that the last check ran. Any thread may call it. */
+    public Optional<ProgramFile.Saved> checked() {
+        return checked;
+    }
+
+    public void noteChecked(AttemptSession session, ProgramSource program) {
+        checked = Optional.of(ProgramFile.Saved.of(program.text()));
+        String used = InputReader.write(ParsedInput.texts(helpersOf(program.inputs())));
+        session.setCheckedSource(SourceFile.of(file.name(), new SubmittedProgram(program.text(), used, "").code()));
+    }
+
+    /** Returns the text with which that file was last opened, or an empty one. */
+    String noteOpened(String name, String text) {
+        return Objects.requireNonNullElse(opened.put(name, text), "");
+    }
+
+    void noteCopied(String from, ProgramSource program) {
+        copied = Map.of(program.text(), from);
+    }
+
+    /** The name of the opened file of which this program is a copy. */
+    public Optional<String> copiedFrom(ProgramSource program) {
+        return Optional.ofNullable(copied.get(program.text()));
+    }
+
+    public ProgramCompiler compiler() {
+        return host.interpreters().compiler(starter.book().lab(lesson).orElseThrow());
+    }
+
+    /** Why a check could not call this text: compile errors, or else wrong signatures. Any thread may call it. */
+    public List<CompileProblem> errors(String text) {
+        return errors(text, helpers);
+    }
+
+    /** The same, with the session's present helpers. */
+    public List<CompileProblem> errors(ProgramSource program) {
+        return errors(program.text(), ParsedInput.texts(helpersOf(program.inputs())));
+    }
+
+    private List<CompileProblem> errors(String text, List<String> usable) {
+        List<CompileProblem> errors = compiler().errors(file.name(), text, usable);
+        return errors.isEmpty() ? compiler().signatureErrors(file.name(), text, starter.code(), usable) : errors;
+    }
+
+    List<CompileProblem> compileErrors(ProgramSource program) {
+        return compileErrors(file.name(), program, List.of());
+    }
+
+    /** The errors of another file, which may also use the saved program. */
+    public List<CompileProblem> errorsOfOtherFile(String name, String text) {
+        return compileErrors(name, parse(text), saved().declarations());
+    }
+
+    private List<CompileProblem> compileErrors(String name, ProgramSource program, List<ParsedInput> more) {
+        List<ParsedInput> usable = new ArrayList<>(helpersOf(
+                Stream.concat(program.inputs().stream(), more.stream()).toList()));
+        usable.addAll(more);
+        return compiler().errors(name, program.text(), ParsedInput.texts(usable));
+    }
+
+    /** Gives the session this program in place of its earlier version. Returns false if it has shown why it cannot. */
+    public boolean load(AttemptSession session, ProgramSource program) throws InterruptedException {
+        session.awaitReady();
+        OpenedFiles files = host.interpreters().files();
+        if (!program.text().equals(files.texts().get(file.name()))) {
+            files.add(file.name(), program.text());
+        }
+        if (isLoaded(session, program)) {
+            return true;
+        }
+        List<CompileProblem> errors = compileErrors(program);
+        if (!errors.isEmpty()) {
+            host.screen().show(CompileErrors.page(errors));
+            return false;
+        }
+        List<Evaluation> failed = loader.load(
+                lesson, session, program.declarations(), helpersOf(program.inputs()), this::hasRequiredName);
+        failed.forEach(host.interpreters()::show);
+        // A grader goes on after an initializer that throws, and so does the prompt.
+        return failed.stream()
+                .flatMap(each -> each.results().stream())
+                .allMatch(each -> each.succeeded() || each instanceof Result.Thrown);
+    }
+
+    public boolean isLoaded(AttemptSession session, ProgramSource program) {
+        return loader.hasLoaded(lesson, session, program.declarations());
+    }
+
+    /** Clears the session for a program whose declarations are about to be run one by one. */
+    void unloadFor(ProgramSource next) {
+        loader.unload(lesson, next.declarations(), helpersOf(next.inputs()), this::hasRequiredName);
+    }
+}

@@ -1,0 +1,159 @@
+package quorumbook.repl.workbook;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.labs.text.Texts;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.file.SavedText;
+import quorumbook.repl.file.Sha256;
+
+/**
+ * The file that holds the learner's program for one exercise. Editors and other workbooks may change it at any time, so it is read
+ * for each use, and a save names the version that it replaces. Thread-safe.
+ */
+public final class ProgramFile {
+    public static final int MAX_BYTES = SavedText.LARGEST_SUBMISSION;
+
+    private final LessonFiles files;
+    private final LessonId lesson;
+    private final Origin origin;
+
+    /** What the disk has refused, with the version that it was to replace. */
+    private @Nullable Saved unwritten;
+
+    /** @param version equal for equal texts */
+    public record Saved(String text, String version) {
+        static Saved of(String text) {
+            String withLineFeeds = text.replace("\r\n", "\n").replace('\r', '\n');
+            return new Saved(withLineFeeds, Sha256.of(withLineFeeds));
+        }
+    }
+
+    /** Supplies the text of a new file. */
+    interface Origin {
+        /** The starter, or the program of the stage before. */
+        String start() throws IOException;
+
+        /** The code that an earlier release has saved for this exercise. */
+        Optional<String> migrated() throws IOException;
+    }
+
+    ProgramFile(LessonFiles files, LessonId lesson, Origin origin) {
+        this.files = files;
+        this.lesson = lesson;
+        this.origin = origin;
+    }
+
+    public Path path() {
+        return files.file(lesson);
+    }
+
+    public String name() {
+        return String.valueOf(path().getFileName());
+    }
+
+    /** Has the text that the file began with. If the two are equal, the file has no work of the learner's. */
+    private Path startCopy() {
+        return path().resolveSibling("." + name() + ".start");
+    }
+
+    /** It never creates the file, because some editors remove a file for a moment while they save it. */
+    public synchronized Saved read() throws IOException {
+        Saved stored = stored();
+        return unwritten != null && unwritten.version().equals(stored.version()) ? Saved.of(unwritten.text()) : stored;
+    }
+
+    private Saved stored() throws IOException {
+        if (Files.exists(path())) {
+            return Saved.of(SavedText.read(path(), MAX_BYTES));
+        }
+        Optional<String> migrated = Files.exists(startCopy()) ? Optional.empty() : origin.migrated();
+        return Saved.of(migrated.isPresent() ? migrated.get() : origin.start());
+    }
+
+    /** Whether the text is still the one that Quorumbook began the file with. */
+    synchronized boolean isUntouched() throws IOException {
+        boolean isOnDisk = Files.exists(path()) && Files.exists(startCopy());
+        return read().equals(Saved.of(isOnDisk ? SavedText.read(startCopy()) : origin.start()));
+    }
+
+    /** An untouched file may be older than the learner's changes to the stage before it. */
+    synchronized String forNextStage() throws IOException {
+        return isUntouched() ? origin.start() : read().text();
+    }
+
+    /** Makes sure that an editor finds the file. An untouched file follows the language, the lesson and the stage before. */
+    public synchronized void create() throws IOException {
+        Saved before = read();
+        boolean isUntouched = isUntouched();
+        String text = isUntouched ? origin.start() : before.text();
+        boolean isOutdated =
+                unwritten != null || !Files.exists(path()) || !Saved.of(text).equals(before);
+        if (isOutdated && save(text, before.version()).isPresent() && isUntouched) {
+            AtomicFiles.write(startCopy(), text);
+        }
+    }
+
+    /** Empty, and nothing is written, if the file no longer has that version. */
+    public synchronized Optional<Saved> save(String text, String baseVersion) throws IOException {
+        if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+            throw new IOException(Texts.of("a program may have at most {0} KiB", MAX_BYTES / 1024));
+        }
+        // The origin reads other files, which must not happen under the folder's lock.
+        Saved stored = stored();
+        if (!read().version().equals(baseVersion)) {
+            return Optional.empty();
+        }
+        AtomicBoolean isWritten = new AtomicBoolean();
+        files.locked(() -> isWritten.set(replace(stored, text)));
+        if (!Files.exists(startCopy())) {
+            AtomicFiles.write(startCopy(), origin.start());
+        }
+        return Optional.of(Saved.of(text)).filter(any -> isWritten.get());
+    }
+
+    private boolean replace(Saved expected, String text) throws IOException {
+        boolean exists = Files.exists(path());
+        if (exists && !Saved.of(SavedText.read(path(), MAX_BYTES)).equals(expected)) {
+            return false;
+        }
+        if (unwritten != null) {
+            // Either the text on the disk has had no copy yet, or another editor's save has superseded the one in
+            // memory.
+            files.keepCopy(lesson, unwritten.version().equals(expected.version()) ? expected.text() : unwritten.text());
+        }
+        // The learner may have made it a link into a repository.
+        AtomicFiles.writeDurably(exists ? path().toRealPath() : path(), text);
+        unwritten = null;
+        return true;
+    }
+
+    /** For a text that could not be saved: {@link #read} returns it, and the next save or {@link #create} writes it. */
+    synchronized void keepInMemory(String text, String replaced) {
+        boolean continues = unwritten != null && unwritten.text().equals(replaced);
+        unwritten = new Saved(text, (continues ? Objects.requireNonNull(unwritten) : Saved.of(replaced)).version());
+    }
+
+    /** Writes what is only in memory. */
+    synchronized void flush() throws IOException {
+        if (unwritten != null) {
+            create();
+        }
+    }
+
+    /** Returns the numbered file beside this one that has the text. */
+    public Path keepCopy(String text) throws IOException {
+        List<Path> copy = new ArrayList<>();
+        files.locked(() -> copy.add(files.keepCopy(lesson, text)));
+        return copy.get(0);
+    }
+}

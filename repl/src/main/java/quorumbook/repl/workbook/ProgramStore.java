@@ -1,0 +1,72 @@
+package quorumbook.repl.workbook;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import quorumbook.labs.LabId;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.SessionHost;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.input.InputReader;
+
+/** The programs of all programming exercises, each in {@code programs/TRACK/NAME.jsh}. Thread-safe. */
+public final class ProgramStore {
+    private final Path data;
+    private final Book book;
+    private final SessionHost host;
+    private final ProgramLoader loader;
+    private final Map<LessonId, LearnerProgram> programs = new HashMap<>();
+
+    ProgramStore(Path data, Book book, SessionHost host, LessonDefinitions definitions) {
+        this.data = data;
+        this.book = book;
+        this.host = host;
+        this.loader = new ProgramLoader(book, host.interpreters(), definitions);
+    }
+
+    /** Empty unless the lesson is a programming exercise. */
+    public Optional<ProgramFile> file(LessonId lesson) {
+        return of(lesson).map(LearnerProgram::file);
+    }
+
+    public synchronized Optional<LearnerProgram> of(LessonId lesson) {
+        if (!programs.containsKey(lesson) && book.asksForProgram(lesson)) {
+            Starter starter = new Starter(book, lesson);
+            ProgramOrigin origin = new ProgramOrigin(
+                    starter,
+                    book.stageBefore(lesson).flatMap(this::file),
+                    new LessonFiles(data.resolve("definitions")),
+                    new InputReader(host.interpreters()::isUnfinished));
+            ProgramFile file = new ProgramFile(new LessonFiles(data.resolve("programs")), lesson, origin);
+            programs.put(lesson, new LearnerProgram(starter, file, host, loader));
+        }
+        return Optional.ofNullable(programs.get(lesson));
+    }
+
+    /** Tries once more to write the programs that the disk has refused. */
+    synchronized void flush() {
+        for (LearnerProgram each : programs.values()) {
+            try {
+                each.file().flush();
+            } catch (IOException e) {
+                LoggerFactory.getLogger(ProgramStore.class).warn("A program was not stored.", e);
+            }
+        }
+    }
+
+    /** What {@code /edit} opens in the playground, and in a lesson that asks for no program. */
+    public Path scratchFile(LabId location) {
+        return data.resolve("programs").resolve(location + ".jsh");
+    }
+
+    /** The lesson itself if the learner has written code for it, or else the nearest such stage before it. */
+    public Optional<LessonId> origin(LessonId lesson) {
+        return of(lesson)
+                .filter(LearnerProgram::hasOwnCode)
+                .map(any -> lesson)
+                .or(() -> book.stageBefore(lesson).flatMap(this::origin));
+    }
+}

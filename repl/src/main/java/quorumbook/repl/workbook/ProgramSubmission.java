@@ -1,0 +1,76 @@
+package quorumbook.repl.workbook;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.Language;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.input.SubmittedProgram;
+
+/** Writes the submission of a programming exercise: the program with its line numbers, what it uses, and the attempt's set-up. */
+record ProgramSubmission(LearnerProgram program, AttemptSession session, Reading reading) {
+    /** Java reaches the cluster only through these. */
+    private static final Set<String> CLUSTER_ACCESS =
+            Set.of("zk", "admin", "producer(", "consumer(", "connectString(", "bootstrapServers(");
+
+    private static final Pattern ONLY_READS =
+            Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
+
+    /** @param header two lines; they replace the file's first two if those are free, and otherwise go to the end */
+    String text(ProgramSource code, String header) {
+        List<ParsedInput> typed = typed(code);
+        List<ParsedInput> helpers = program.helpersOf(
+                Stream.concat(code.inputs().stream(), typed.stream()).toList());
+        // A hand-in that was opened again has an outdated header.
+        String body = Submission.withoutHeader(
+                code.map(each -> general(List.of(each)).get(0)).text());
+        String all = new SubmittedProgram(body, InputReader.write(general(helpers)), InputReader.write(general(typed)))
+                .text();
+        String free = "//\n//\n";
+        return all.startsWith(free) ? header + all.substring(free.length()) : all + "\n" + header;
+    }
+
+    private List<String> general(List<ParsedInput> inputs) {
+        return Submission.lines(ParsedInput.texts(inputs), session.given().values());
+    }
+
+    /**
+     * The inputs that a check or the program may depend on. Calls of the program are left out, because they ran earlier versions.
+     * So are the examples, except in a teacher's exercise, whose check may need what they created.
+     */
+    private List<ParsedInput> typed(ProgramSource code) {
+        boolean keepsExamples = program.starter()
+                .book()
+                .course()
+                .flatMap(course -> course.lab(reading.id()))
+                .isPresent();
+        List<ParsedInput> helpers = program.helpersOf(code.inputs());
+        List<ParsedInput> implementations = code.declarations().stream()
+                .filter(each -> !keepsExamples && program.hasRequiredName(each))
+                .toList();
+        List<ParsedInput> own = Waits.between(session.typed().all()).stream()
+                .filter(each -> keepsExamples
+                        || Language.of(each) == Language.COMMAND
+                        || !(reading.isExample(each) || ONLY_READS.matcher(each).lookingAt()))
+                .map(ParsedInput::of)
+                .filter(each -> !each.isDeclaration() || each.isVariable())
+                .filter(each -> !code.inputs().contains(each)
+                        && implementations.stream().noneMatch(each::needs))
+                .filter(each -> Stream.concat(code.declarations().stream(), helpers.stream())
+                        .noneMatch(each::redefines))
+                .toList();
+        List<ParsedInput> definitions = Stream.concat(code.declarations().stream(), program.availableHelpers().stream())
+                .toList();
+        boolean javaUsesCluster = Stream.concat(own.stream(), ParsedInput.neededBy(own, definitions).stream())
+                .anyMatch(each -> !Collections.disjoint(each.uses(), CLUSTER_ACCESS));
+        return own.stream()
+                .filter(each -> javaUsesCluster || Language.of(each.text()) != Language.JAVA)
+                .toList();
+    }
+}

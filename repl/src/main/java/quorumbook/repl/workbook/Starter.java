@@ -1,0 +1,82 @@
+package quorumbook.repl.workbook;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import quorumbook.labs.kit.RequiredMethods;
+import quorumbook.lessons.Lesson;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.i18n.Translator;
+import quorumbook.repl.input.InputReader;
+import quorumbook.repl.input.ParsedInput;
+import quorumbook.repl.input.ProgramSource;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+import quorumbook.repl.page.look.CodeWrapping;
+import quorumbook.repl.page.look.Look;
+import quorumbook.repl.page.look.PageWriter;
+
+/** The text that an exercise's file begins with: the task as a comment, and the starter's code, in the current language. */
+public record Starter(Book book, LessonId lesson) {
+    /** The built-in editor shows this many columns of a window of 80, beside its line numbers. */
+    private static final int WIDTH = 71;
+
+    private static final String END_OF_TASK = "// " + "-".repeat(WIDTH - 3);
+    private static final Pattern TASK_COMMENT = Pattern.compile("\\A(?://.*\n)+?" + END_OF_TASK + "\n+");
+
+    String code() {
+        return book.starter(book.firstStage(lesson))
+                .map(code -> CodeWrapping.of(code, WIDTH) + "\n")
+                .orElse("");
+    }
+
+    List<ParsedInput> declarations() {
+        return new ProgramSource(code(), InputReader.FOR_VALID_JAVA).declarations();
+    }
+
+    /** The names of the methods that the check calls. Empty if the exercise does not state them. */
+    Set<String> requiredNames() {
+        return Set.copyOf(RequiredMethods.of(book.lab(lesson).orElseThrow()));
+    }
+
+    List<ParsedInput> requiredMethods() {
+        return declarations().stream()
+                .filter(each -> each.isMethod() && requiredNames().containsAll(each.names()))
+                .toList();
+    }
+
+    /** The code below this lesson's task, in place of another stage's. A submission has its header in the first two lines. */
+    String withTask(String code) {
+        Lesson english = book.lesson(lesson);
+        List<String> methods = requiredMethods().stream()
+                .flatMap(each -> each.names().stream())
+                .toList();
+        String rules = new TaskText(Translator.current().lesson(english), lesson.name() + ".jsh", "/check", methods)
+                .rules(english);
+        Page task = Page.writing()
+                .markdown(rules.replaceAll("\\$\\{(\\w+)}", "\\$$1"))
+                .gap()
+                .line(Span.plain("/task shows the whole task, with your values and the faults that the check tries."))
+                .done();
+        String comment = new PageWriter(new Look(Look.Colours.OFF, Look.Signs.GLYPHS, Look.Motion.REPAINTS))
+                .text(task, WIDTH - 3)
+                .lines()
+                .map(line -> ("// " + line).stripTrailing() + "\n")
+                .collect(Collectors.joining());
+        return "// " + lesson + "\n//\n" + comment + END_OF_TASK + "\n\n" + withoutTask(code);
+    }
+
+    public static String withoutTask(String program) {
+        return TASK_COMMENT.matcher(program).replaceFirst("");
+    }
+
+    /** Where an editor begins: at the first TODO, or else below the task. The first line is 1. */
+    public static int lineToEdit(String program) {
+        int code = program.length() - withoutTask(program).length();
+        return program.substring(0, Math.max(code, program.indexOf("TODO", code)))
+                .split("\n", -1)
+                .length;
+    }
+}

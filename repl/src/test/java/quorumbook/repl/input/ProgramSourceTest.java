@@ -1,0 +1,58 @@
+package quorumbook.repl.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProgramSourceTest {
+    private static String with(String program, String declaration) {
+        return new ProgramSource(program, InputReader.FOR_VALID_JAVA)
+                .with(ParsedInput.of(declaration), List.of(), any -> false)
+                .text();
+    }
+
+    @Test
+    void aMethodReplacesItsEarlierVersionAndNothingElse() {
+        assertThat(with(
+                        "// one\nint f() {\n  return 1;\n}\n\n\nint f(int n) { return ; ; }\n// end\n",
+                        "int f() { return 2; }"))
+                .isEqualTo("// one\nint f() { return 2; }\n\n\nint f(int n) { return ; ; }\n// end\n");
+    }
+
+    @Test
+    void repairingAMissingBraceKeepsTheMethodsBelow() {
+        assertThat(with("void f() {\n  if (true) {\n}\n\nvoid g() {}\n", "void f() {}"))
+                .isEqualTo("void f() {}\n\nvoid g() {}\n");
+    }
+
+    @Test
+    void aVariableStandsBeforeItsUseButAfterWhatItsInitializerNeeds() {
+        assertThat(with("// uses n\nint f() { return n; }\n", "int n = 1"))
+                .isEqualTo("int n = 1;\n\n// uses n\nint f() { return n; }\n");
+        assertThat(with("int n = 1;\nint f() { return 2; }\n", "int n = f();"))
+                .isEqualTo("int f() { return 2; }\n\nint n = f();\n");
+    }
+
+    @Test
+    void theImplementationThatWasTypedLastComesLast() {
+        assertThat(with("void f() {}\nclass A { void f() {} }\n", "void f() { }"))
+                .isEqualTo("class A { void f() {} }\n\nvoid f() { }\n");
+    }
+
+    @Test
+    void localVariablesAndMembersAreNotNeededFromOutside() {
+        assertThat(ParsedInput.of("void f(int path) { { int a = path; } var stat = a; map.put(stat, read()); }")
+                        .uses())
+                .containsExactlyInAnyOrder("a", "map", "read(");
+    }
+
+    @Test
+    void aSubmissionHasTheProgramFirstAndRunsItsHelpersFirst() {
+        String text = new SubmittedProgram("int n = one();", "int one() { return 1; }", "/predict a b").text();
+
+        assertThat(text).startsWith("int n = one();\n");
+        assertThat(InputReader.FOR_VALID_JAVA.inputsOfProgram(text.replace("\n", "\r\n")))
+                .containsExactly("int one() { return 1; }", "int n = one();", "/predict a b");
+    }
+}

@@ -1,0 +1,169 @@
+package quorumbook.repl.workbook.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.io.AtomicFiles;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Book;
+import quorumbook.repl.input.SubmittedProgram;
+import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.workbook.Journal;
+import quorumbook.repl.workbook.Starter;
+import quorumbook.repl.workbook.Workbook;
+
+/** The file of a programming exercise is the program, however its text got there. */
+@Tag("ci")
+class ProgramIT extends AtThePrompt {
+    private static final LessonId CLIENT = LessonId.of("zookeeper/java-client");
+    private static final String PUT = """
+            void put(String path, String text) throws Exception {
+                try {
+                    zk.setData(path, text.getBytes("UTF-8"), -1);
+                } catch (KeeperException.NoNodeException e) {
+                    zk.create(path, text.getBytes("UTF-8"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                }
+            }
+            """;
+    private static final String READ = """
+            String read(String path) throws Exception {
+                try {
+                    return new String(zk.getData(path, false, null), "UTF-8");
+                } catch (KeeperException.NoNodeException e) {
+                    return null;
+                }
+            }
+            """;
+
+    private Path file;
+
+    @BeforeEach
+    void restart() throws IOException {
+        workbook.close();
+        workbook = new Workbook(
+                program,
+                Book.in(HOME),
+                screen,
+                Optional.of(Journal.at(folder.resolve("data/journal"))),
+                () -> 1,
+                program::clusters);
+        dialogue = new PromptConversation(workbook);
+        workbook.navigator().open(CLIENT);
+        workbook.openProgram().orElseThrow().file().create();
+        file = folder.resolve("data/programs/zookeeper/java-client.jsh");
+    }
+
+    private String type(String text) {
+        int before = screen.text().length();
+        dialogue.submitAll(text);
+        return screen.text().substring(before);
+    }
+
+    @Test
+    @Tag("smoke")
+    void whatAnotherEditorSavesIsCalledCheckedAndHandedIn() throws Exception {
+        String start = Files.readString(file);
+        workbook.lesson().content().runs().forEach(example -> type(example.source()));
+        type("int experiment = 1");
+        assertThat(file).hasContent(start);
+
+        Files.writeString(file, PUT.replace("-1", "0") + READ + "int extra() { return 7; }\n");
+        assertThat(type("extra()")).contains("==> 7");
+        assertThat(type("/check")).contains("Checking java-client.jsh", "java-client.jsh:3");
+
+        Files.writeString(file, PUT.replace("-1);", "-1)") + READ);
+        assertThat(type("/check\n/hint\nread(\"/\")"))
+                .contains("java-client.jsh:3: ")
+                .doesNotContain("hint 1", "BadVersion", "==>");
+        Files.writeString(file, PUT);
+        assertThat(type("/check")).contains("String read(String path)").doesNotContain("Checking");
+
+        String right = start.replace(Starter.withoutTask(start), PUT + READ);
+        Files.writeString(file, right);
+        assertThat(type("extra()")).contains("cannot find symbol");
+        assertThat(type("/check")).contains("Solved");
+        assertThat(workbook.solutions().of(CLIENT).orElseThrow().lines().skip(2).toList())
+                .isEqualTo(right.lines().skip(2).toList());
+        assertThat(type("/compare")).contains("Your solution\n" + PUT + READ);
+    }
+
+    @Test
+    void typedCodeJoinsTheFileAndHelpersOfOtherLessonsStayUsable() throws Exception {
+        type("/goto tree\nint any() { return -1; }\nint unused() { return 0; }\n/goto java-client");
+        type("int version = any()\n// Mine.\n" + PUT.replace("-1", "version")
+                + READ.replace("String path", "string path") + READ + "zk create /mine");
+        assertThat(file)
+                .content()
+                .containsSubsequence("int version = any();", "// Mine.\nvoid put", READ)
+                .doesNotContain("TODO", "string path", "int any");
+
+        String submission = workbook.lesson().submission();
+        assertThat(SubmittedProgram.of(submission).helpers().strip()).isEqualTo("int any() { return -1; }");
+        assertThat(SubmittedProgram.of(submission).typed()).isEqualTo("zk create /mine\n");
+
+        restart();
+        assertThat(type("/check")).contains("Solved");
+        type("/drop read");
+        assertThat(file).content().doesNotContain(READ);
+        assertThat(file.resolveSibling("java-client.1.jsh")).content().contains(READ);
+    }
+
+    @Test
+    void anOpenedProgramKeepsItsLinesAndTheReplacedTextIsKept() throws Exception {
+        Files.writeString(file, "// my notes\nvoid put(");
+        Path mine = Files.writeString(folder.resolve("mine.jsh"), "zk ls /\n" + PUT.replace("-1", "0") + READ);
+
+        assertThat(type("/open " + mine + "\n/check")).contains("copied from mine.jsh", "mine.jsh:4");
+        assertThat(workbook.lesson().submission()).startsWith("\n" + PUT.replace("-1", "0"));
+        assertThat(file.resolveSibling("java-client.1.jsh")).hasContent("// my notes\nvoid put(");
+
+        Files.writeString(mine, PUT.replace("String text", "String") + READ);
+        assertThat(type("/open " + mine + "\n/check"))
+                .contains("cannot be checked yet")
+                .doesNotContain("BadVersion");
+        Files.writeString(mine, PUT + READ);
+        assertThat(type("/open " + mine + "\n/check")).contains("Solved");
+        assertThat(file.resolveSibling("java-client.2.jsh")).doesNotExist();
+    }
+
+    @Test
+    void codeThatTheDiskRefusesIsCheckedAndWrittenLater() throws IOException {
+        Path lock = folder.resolve("data/programs/.lock");
+        Files.delete(lock);
+        Files.createDirectory(lock);
+        assertThat(type(PUT + READ + "/check")).contains("cannot be stored", "Solved");
+
+        Files.delete(lock);
+        workbook.close();
+        assertThat(file).content().contains(PUT, READ);
+    }
+
+    @Test
+    void watchChecksTheFileAtEachSave() throws Exception {
+        CompletableFuture<Turn> watching = CompletableFuture.supplyAsync(() -> dialogue.submit("/watch"));
+        await(file.toString());
+        AtomicFiles.write(file, PUT + "}");
+        await("java-client.jsh:8");
+        AtomicFiles.write(file, PUT + READ);
+        await("Solved");
+        assertThat(Eventually.holds(Duration.ofMinutes(2), () -> {
+                    dialogue.interrupt();
+                    return watching.isDone();
+                }))
+                .isTrue();
+    }
+
+    private void await(String text) throws InterruptedException {
+        Eventually.holds(Duration.ofMinutes(2), () -> screen.text().contains(text));
+        assertThat(screen.text()).contains(text);
+    }
+}
