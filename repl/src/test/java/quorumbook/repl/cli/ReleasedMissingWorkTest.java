@@ -9,23 +9,30 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Commit ee59c045 wrote this grades folder, with a receipt for each piece of missing work. Never regenerate it: users have such files. Ana
- * has passed the first of two exercises, ben's zip is damaged, and cy has handed in nothing.
+ * These commits wrote the grades folders: the first with a receipt for each piece of missing work, the second with {@code unjudged.json}.
+ * Never regenerate them: users have such files. Ana has passed the first of two exercises, ben's zip is damaged, and cy has handed in nothing.
  */
+@ParameterizedClass
+@ValueSource(strings = {"ee59c045", "510487aa"})
 class ReleasedMissingWorkTest extends Listening {
-    private static final Path RELEASED =
-            Path.of(System.getProperty("quorumbook.home"), "repl/src/test/resources/released/ee59c045");
+    private final Path released;
 
     @TempDir
     private Path folder;
 
+    ReleasedMissingWorkTest(String commit) {
+        released = Path.of(System.getProperty("quorumbook.home"), "repl/src/test/resources/released", commit);
+    }
+
     @BeforeEach
     void copy() throws IOException {
-        try (Stream<Path> files = Files.walk(RELEASED)) {
+        try (Stream<Path> files = Files.walk(released)) {
             for (Path file : files.skip(1).toList()) {
-                Files.copy(file, folder.resolve(RELEASED.relativize(file)));
+                Files.copy(file, folder.resolve(released.relativize(file)));
             }
         }
         Files.createDirectories(folder.resolve("class/cy/shop"));
@@ -37,8 +44,18 @@ class ReleasedMissingWorkTest extends Listening {
 
         for (String file : new String[] {"csv/gradebook.csv", "csv/attempts.csv", "verdicts.csv", "index.jsonl"}) {
             assertThat(folder.resolve("grades").resolve(file))
-                    .hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
+                    .hasSameBinaryContentAs(released.resolve("grades").resolve(file));
         }
+    }
+
+    @Test
+    void learnersWhoAreNotInThisRunKeepTheirStoredRows() throws IOException {
+        Files.delete(folder.resolve("class/ben.zip"));
+
+        grade();
+
+        assertThat(folder.resolve("grades/csv/attempts.csv"))
+                .hasSameTextualContentAs(released.resolve("grades/csv/attempts.csv"));
     }
 
     @Test

@@ -1,0 +1,3 @@
+void show(String shop, String text) throws Exception {
+    zk.setData(shop, text.getBytes(), -1);
+}

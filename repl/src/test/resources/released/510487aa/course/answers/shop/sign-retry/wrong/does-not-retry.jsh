@@ -1,0 +1,2 @@
+// caught by: retries
+// the previous stage

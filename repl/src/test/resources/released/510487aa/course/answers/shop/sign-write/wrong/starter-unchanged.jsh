@@ -1,0 +1,2 @@
+// caught by: writes
+// the starter file

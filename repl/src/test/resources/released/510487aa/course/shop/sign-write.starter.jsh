@@ -1,0 +1,2 @@
+void show(String shop, String text) throws Exception {
+}
