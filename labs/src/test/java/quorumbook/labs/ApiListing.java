@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists what exercise authors can use, as lines of {@code TYPE: MEMBER}. Inherited members are included, so that a method may
- * move to a supertype. Its {@code main} prints the listing of a release.
+ * move to a supertype. Its {@code main} renews the listing at a release.
  */
 final class ApiListing {
     static final String MUST_IMPLEMENT = ": must implement ";
@@ -31,7 +32,33 @@ final class ApiListing {
     private ApiListing() {}
 
     public static void main(String[] arguments) throws Exception {
-        of(Path.of(arguments[0])).forEach(System.out::println);
+        Path listing = Path.of("labs/src/test/resources/released-api.txt");
+        SortedSet<String> current = of(Path.of("labs/target/classes"));
+        List<String> frozen = frozen(current, Files.readAllLines(listing), Files.readString(Path.of("docs/kit.md")));
+        Files.writeString(listing, String.join("\n", frozen) + "\n");
+        Set<String> internal = types(current);
+        internal.removeAll(types(frozen));
+        System.out.println("Public, but not frozen, because docs/kit.md does not name them: " + internal);
+    }
+
+    /**
+     * A type is often public only because another of our packages needs it. So a new type is left out, with the members that use it,
+     * unless the authors' reference names it as code.
+     */
+    static List<String> frozen(Collection<String> current, Collection<String> released, String reference) {
+        Set<String> internal = types(current);
+        internal.removeAll(types(released));
+        internal.removeIf(type -> reference.contains(
+                "`" + type.substring(type.lastIndexOf('.') + 1).replace('$', '.') + "`"));
+        return current.stream()
+                .filter(line -> Stream.of(line.split("\\.{3}|[^\\w.$]")).noneMatch(internal::contains))
+                .toList();
+    }
+
+    private static Set<String> types(Collection<String> lines) {
+        return lines.stream()
+                .map(line -> line.substring(0, line.indexOf(':')))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** @param classes a folder of classes that are also on the class path */

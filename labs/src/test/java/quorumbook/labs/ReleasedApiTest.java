@@ -31,7 +31,7 @@ class ReleasedApiTest {
     void nothingThatWasReleasedIsBroken() throws Exception {
         List<String> released = Files.readAllLines(LABS.resolve("src/test/resources/released-api.txt"));
 
-        assertThat(released).contains("Lab" + ApiListing.EXTENSIBLE);
+        assertThat(released).contains("Lab" + ApiListing.EXTENSIBLE, "kit.Walk: is kit.Walk");
         assertThat(breaks(released, ApiListing.of(LABS.resolve("target/classes"))))
                 .isEmpty();
     }
@@ -46,6 +46,19 @@ class ReleasedApiTest {
                 .containsOnly(
                         "removed: ReleasedApiTest$After: void changed(java.util.List<String>)",
                         "added: ReleasedApiTest$After: must implement required()");
+    }
+
+    @Test
+    void aNewTypeIsFrozenOnlyIfTheReferenceForAuthorsNamesIt() {
+        List<String> forAuthors =
+                List.of("kit.Case: is kit.Case", "kit.Case: kit.Walk$Step step()", "kit.Walk$Step: is kit.Walk$Step");
+        List<String> internal = List.of("kit.Pool: is kit.Pool", "kit.Case: void runIn(java.util.List<kit.Pool>)");
+
+        assertThat(ApiListing.frozen(
+                        Stream.concat(forAuthors.stream(), internal.stream()).toList(),
+                        List.of("kit.Case: is kit.Case"),
+                        "Pool the cases of a `Walk.Step`."))
+                .isEqualTo(forAuthors);
     }
 
     private static List<String> breaks(Collection<String> released, Collection<String> current) {
