@@ -3,7 +3,6 @@ package quorumbook.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -35,16 +34,14 @@ class GivenKafkaTest {
     void givesUpInTimeWhateverTheProgramSays() {
         GivenKafka.atMost(Map.of("max.block.ms", 1));
 
-        assertThat(secondsInVain(Map.of())).isLessThan(30);
-        assertThat(secondsInVain(Map.of("max.block.ms", "60000"))).isLessThan(30);
+        assertGivesUpAfterOneMillisecond(Map.of());
+        assertGivesUpAfterOneMillisecond(Map.of("max.block.ms", "60000"));
     }
 
-    /** Until a producer has given up to ask where a topic is; without a time-out of ours that takes a minute. */
-    private static long secondsInVain(Map<String, ?> settings) {
-        long begin = System.nanoTime();
+    private static void assertGivesUpAfterOneMillisecond(Map<String, ?> settings) {
         assertThatThrownBy(() -> GivenKafka.producer(settings).partitionsFor("nowhere"))
-                .isInstanceOf(TimeoutException.class);
-        return Duration.ofNanos(System.nanoTime() - begin).toSeconds();
+                .isInstanceOf(TimeoutException.class)
+                .hasMessageContaining("after 1 ms");
     }
 
     @Test

@@ -3,7 +3,6 @@ package quorumbook.labs.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class EventuallyTest {
@@ -24,11 +23,12 @@ class EventuallyTest {
     @Test
     void looksOnceMoreIfTheDeadlinePassedDuringALook() throws InterruptedException {
         Duration deadline = Duration.ofMillis(5);
-        AtomicInteger looks = new AtomicInteger();
+        long end = System.nanoTime() + deadline.toNanos();
 
         assertThat(Eventually.holds(deadline, () -> {
-                    boolean first = looks.incrementAndGet() == 1;
-                    return !first || Eventually.holds(deadline.multipliedBy(2), () -> false);
+                    boolean beganLate = System.nanoTime() - end >= 0;
+                    Eventually.pause(deadline.multipliedBy(2), "the deadline passes");
+                    return beganLate;
                 }))
                 .isTrue();
     }

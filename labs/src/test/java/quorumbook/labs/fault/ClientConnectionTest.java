@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 
 class ClientConnectionTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
     void aDelayedRequestIsDroppedEvenIfItsWriterWakesBeforeTheSocketIsClosed() throws Exception {

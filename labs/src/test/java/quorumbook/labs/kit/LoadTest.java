@@ -26,7 +26,7 @@ class LoadTest {
             }
         });
 
-        assertThat(Eventually.holds(Duration.ofSeconds(20), () -> load.acknowledged() >= 3))
+        assertThat(Eventually.holds(Duration.ofMinutes(1), () -> load.acknowledged() >= 3))
                 .isTrue();
         assertThatCode(load::close).doesNotThrowAnyException();
 

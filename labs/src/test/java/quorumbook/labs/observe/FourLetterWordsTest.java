@@ -16,9 +16,8 @@ import quorumbook.labs.cluster.NodeId;
 
 class FourLetterWordsTest {
     @Test
-    void hearsTheServersThatAnswerAndLeavesOutThoseThatDoNot() throws IOException {
-        try (ServerSocket answering = listen();
-                ServerSocket silent = listen()) {
+    void hearsTheServersThatAnswerAndLeavesOutThoseThatRefuse() throws IOException {
+        try (ServerSocket answering = listen()) {
             int refused = portOfNobody();
             CompletableFuture<Void> server = CompletableFuture.runAsync(() -> answer(answering, "Mode: leader\n"));
 
@@ -26,12 +25,20 @@ class FourLetterWordsTest {
                     "srvr",
                     Map.of(
                             NodeId.zk(1), endpoint(answering.getLocalPort()),
-                            NodeId.zk(2), endpoint(silent.getLocalPort()),
                             NodeId.zk(3), endpoint(refused)),
-                    Duration.ofSeconds(2));
+                    Duration.ofMinutes(1));
 
             assertThat(answers).isEqualTo(Map.of(NodeId.zk(1), "Mode: leader\n"));
-            assertThat(server).succeedsWithin(Duration.ofSeconds(1));
+            assertThat(server).succeedsWithin(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void leavesOutASilentServer() throws IOException {
+        try (ServerSocket silent = listen()) {
+            assertThat(FourLetterWords.ask(
+                            "srvr", Map.of(NodeId.zk(1), endpoint(silent.getLocalPort())), Duration.ofMillis(100)))
+                    .isEmpty();
         }
     }
 

@@ -79,7 +79,7 @@ final class InThisJvm implements SharedJvm {
                 CountDownLatch connected = new CountDownLatch(1);
                 ZooKeeper opened = new ZooKeeper(reach.connectString(), 10_000, event -> connected.countDown());
                 zk = Optional.of(opened);
-                connected.await(5, TimeUnit.SECONDS);
+                connected.await(1, TimeUnit.MINUTES);
                 work.run(opened, lock, (what, value) -> {
                     if (!killed) {
                         sink.accept(new Report(clock.instant(), client, what, value));

@@ -20,9 +20,9 @@ class MainMethodTest {
     }
 
     @Test
-    @Timeout(5)
+    @Timeout(60) // Linear time is far below this on any machine, and quadratic time far above.
     void aStrangersTextIsReadOnceHoweverManyCommentsBeginInIt() {
-        assertThat(MainMethod.withCall(List.of("/*".repeat(200_000)), List.of()))
+        assertThat(MainMethod.withCall(List.of("/*".repeat(700_000)), List.of()))
                 .isEmpty();
     }
 

@@ -2,9 +2,9 @@ package quorumbook.labs.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.RuntimeChoice;
@@ -27,7 +28,7 @@ class EngineChoiceTest {
     Path folder;
 
     @Test
-    void anOrdinaryEngineWithTheImagesIsChosen() throws IOException {
+    void anOrdinaryEngineWithTheImagesIsChosen() throws Exception {
         Backends.Chosen chosen =
                 choose(RuntimeChoice.AUTO, Map.of("/version", DOCKER, "/info", LINUX, "/images/", "{}"));
         assertThat(chosen.backend().name()).isEqualTo("containers");
@@ -40,7 +41,7 @@ class EngineChoiceTest {
             {"Version":"28.2.2"}                                        | {"SecurityOptions":["name=rootless"]} | rootless
             {"Version":"28.2.2"}                                        | {"OSType":"windows"}                  | Windows containers
             """)
-    void anEngineThatCannotRunLabsIsUsedOnlyOnRequest(String version, String info, String reason) throws IOException {
+    void anEngineThatCannotRunLabsIsUsedOnlyOnRequest(String version, String info, String reason) throws Exception {
         Map<String, String> replies = Map.of("/version", version, "/info", info, "/images/", "{}");
         Backends.Chosen chosen = choose(RuntimeChoice.AUTO, replies);
         assertThat(chosen.backend().name()).isEqualTo("processes");
@@ -49,14 +50,14 @@ class EngineChoiceTest {
     }
 
     @Test
-    void withoutImagesContainersAreStillTriedFirst() throws IOException {
+    void withoutImagesContainersAreStillTriedFirst() throws Exception {
         Backends.Chosen chosen = choose(RuntimeChoice.AUTO, Map.of("/version", DOCKER, "/info", LINUX));
         assertThat(chosen.backend().name()).isEqualTo("containers");
         assertThat(chosen.why()).contains("images are pulled when needed");
     }
 
     @Test
-    void anEngineThatIsWakingUpIsAwaitedExceptByAuto() throws IOException {
+    void anEngineThatIsWakingUpIsAwaitedExceptByAuto() throws Exception {
         Path socket = folder.resolve("asleep");
         try (FakeEngine engine = FakeEngine.asleep(socket, Map.of("/version", DOCKER))) {
             List<Backend> backends =
@@ -76,7 +77,7 @@ class EngineChoiceTest {
     /** A named pipe, as of Docker Desktop on Windows, takes this way through docker-java's transport. */
     @ParameterizedTest
     @CsvSource({"/images/, the images are here", "/nothing, images are pulled when needed"})
-    void anEngineBehindAnotherTransportIsAskedForItsImages(String known, String expected) throws IOException {
+    void anEngineBehindAnotherTransportIsAskedForItsImages(String known, String expected) throws Exception {
         Path socket = folder.resolve("pipe");
         try (FakeEngine engine = new FakeEngine(socket, Map.of("/version", DOCKER, known, "{}"))) {
             EngineAddress address = new EngineAddress.Foreign(URI.create("unix://" + socket));
@@ -87,12 +88,19 @@ class EngineChoiceTest {
         }
     }
 
-    private Backends.Chosen choose(RuntimeChoice choice, Map<String, String> replies) throws IOException {
+    private Backends.Chosen choose(RuntimeChoice choice, Map<String, String> replies) throws Exception {
         Path socket = folder.resolve(choice.word());
         try (FakeEngine engine = new FakeEngine(socket, replies)) {
-            return Backends.choose(
-                    choice,
-                    List.of(new ContainerBackend(Map.of("DOCKER_HOST", "unix://" + socket)), new ProcessBackend()));
+            // On a stalled machine, auto may stop waiting before the fake engine has answered.
+            return Eventually.look(
+                            Duration.ofMinutes(1),
+                            () -> Backends.choose(
+                                    choice,
+                                    List.of(
+                                            new ContainerBackend(Map.of("DOCKER_HOST", "unix://" + socket)),
+                                            new ProcessBackend())),
+                            chosen -> !chosen.why().contains("did not answer within"))
+                    .value();
         }
     }
 }

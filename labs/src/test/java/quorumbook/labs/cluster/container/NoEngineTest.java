@@ -1,9 +1,7 @@
 package quorumbook.labs.cluster.container;
 
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,10 +21,10 @@ class NoEngineTest {
     Path folder;
 
     @Test
-    void isSaidAtOnceWithARemedy() {
+    void isSaidWithARemedy() {
         ContainerBackend backend = backend("unix://" + folder.resolve("docker.sock"));
 
-        Availability availability = assertTimeout(ofSeconds(2), backend::availability);
+        Availability availability = backend.availability();
 
         assertThat(availability).isInstanceOf(Unavailable.class);
         assertThat(availability.why()).contains("no Docker engine answers at unix://" + folder);

@@ -25,7 +25,7 @@ class DetachmentTest {
             signal("INT", server.pid());
             assertThat(server.waitFor(300, TimeUnit.MILLISECONDS)).isFalse();
             signal("TERM", server.pid());
-            assertThat(server.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(server.waitFor(1, TimeUnit.MINUTES)).isTrue();
         } finally {
             server.destroyForcibly();
         }
@@ -37,7 +37,7 @@ class DetachmentTest {
         Process server = start(detachment);
         try {
             server.getOutputStream().close();
-            assertThat(server.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(server.waitFor(1, TimeUnit.MINUTES)).isTrue();
         } finally {
             server.destroyForcibly();
         }

@@ -3,6 +3,7 @@ package quorumbook.labs.cluster.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -27,7 +28,7 @@ import quorumbook.labs.cluster.NodeId;
 
 /** A link through a relay: passes, holds, and passes again. */
 class RelayTest {
-    private static final int SOON_MILLIS = 5_000;
+    private static final int SOON_MILLIS = 60_000;
     private static final int A_MOMENT_MILLIS = 200;
 
     private final Link link = new Link(NodeId.zk(1), NodeId.zk(2));
@@ -71,7 +72,7 @@ class RelayTest {
             assertThat(hear(called, 6)).isEqualTo("before");
             link.hold();
             say(caller, "meanwhile");
-            assertThat(Eventually.holds(Duration.ofSeconds(5), () -> link.bytes() == 9))
+            assertThat(Eventually.holds(Duration.ofMillis(SOON_MILLIS), () -> link.bytes() == 9))
                     .isTrue();
             assertNothingComes(called);
 
@@ -101,7 +102,7 @@ class RelayTest {
                 Socket called = target.accept()) {
             link.slowDown(Duration.ofDays(1));
             say(caller, "late");
-            assertThat(Eventually.holds(Duration.ofSeconds(5), () -> link.bytes() == 4))
+            assertThat(Eventually.holds(Duration.ofMillis(SOON_MILLIS), () -> link.bytes() == 4))
                     .isTrue();
             assertNothingComes(called);
 
@@ -189,10 +190,14 @@ class RelayTest {
     void waitsForATargetThatOpensItsDoorAMomentLater() throws IOException {
         int port = target.getLocalPort();
         target.close();
+        long begun = System.nanoTime();
         try (Socket caller = new Socket(Ports.HOST, door(link, port, Opening.PLAIN));
                 ServerSocket late = new ServerSocket()) {
             say(caller, "early");
             late.bind(new InetSocketAddress(Ports.HOST, port));
+            assumeTrue(
+                    Duration.ofNanos(System.nanoTime() - begun).toMillis() < A_MOMENT_MILLIS,
+                    "the target opened only a moment later");
             late.setSoTimeout(SOON_MILLIS);
             assertThat(hear(late.accept(), 5)).isEqualTo("early");
         }

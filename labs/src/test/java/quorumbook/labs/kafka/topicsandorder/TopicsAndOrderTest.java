@@ -186,9 +186,9 @@ class TopicsAndOrderTest {
     }
 
     @Test
-    @Timeout(5)
+    @Timeout(60) // Linear time is far below this on any machine, and quadratic time far above.
     void aStrangersAnswerIsReadSoonHoweverLongItIs() {
-        assertThat(TopicsAndOrder.PARTITIONS_BEFORE.type().parse(given, "a".repeat(30_000)))
+        assertThat(TopicsAndOrder.PARTITIONS_BEFORE.type().parse(given, "a".repeat(300_000)))
                 .isEmpty();
     }
 

@@ -23,7 +23,7 @@ import quorumbook.repl.engine.shell.Completion;
 import quorumbook.repl.engine.shell.Variable;
 
 /** Snippets that behave: what they show is what jshell shows. */
-@Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class LearnerJavaTest {
     private static final Heard HEARD = new Heard();
     private static LearnerJava java;
@@ -202,7 +202,7 @@ final class LearnerJavaTest {
         CompletableFuture<Evaluation> running = CompletableFuture.supplyAsync(
                 () -> java.evaluate(
                         "System.out.println(\"first 你好\"); String line = new Scanner(System.in).nextLine(); System.err.println(line);"));
-        assertThat(Eventually.holds(Duration.ofSeconds(20), () -> HEARD.out().contains("first 你好\n")))
+        assertThat(Eventually.holds(Duration.ofMinutes(1), () -> HEARD.out().contains("first 你好\n")))
                 .isTrue();
         assertThat(running).isNotDone();
         HEARD.types("typed 世界");

@@ -33,7 +33,7 @@ class RunAutograderTest {
 
     @Test
     void handsInWhatTheFormatWrote() throws Exception {
-        course("zookeeper/tree zookeeper/lock", 60);
+        course("zookeeper/tree zookeeper/lock");
         grader.handOut("gradescope", Case.PASS);
 
         assertThat(run()).isEqualTo("exit 0");
@@ -45,7 +45,7 @@ class RunAutograderTest {
 
     @Test
     void takesOnlyDeclaredFilesWhereverTheyLie() throws Exception {
-        course("zookeeper/tree zookeeper/lock zookeeper/sessions", 60);
+        course("zookeeper/tree zookeeper/lock zookeeper/sessions");
         Files.createDirectory(root.resolve("submission").resolve("zookeeper"));
         Files.writeString(root.resolve("submission").resolve("zookeeper").resolve("tree.jsh"), "zk ls /");
         Files.writeString(root.resolve("submission").resolve("lock.jsh"), "zk ls /");
@@ -61,7 +61,7 @@ class RunAutograderTest {
 
     @Test
     void takesAFileInUpperOrLowerCaseAsTheGraderDoes() throws Exception {
-        course("zookeeper/tree zookeeper/node-kinds", 60);
+        course("zookeeper/tree zookeeper/node-kinds");
         Files.writeString(root.resolve("submission").resolve("Tree.JSH"), "zk ls /");
         Path track = Files.createDirectories(root.resolve("submission/my work/ZooKeeper"));
         Files.writeString(track.resolve("Node-Kinds.jsh"), "zk ls /");
@@ -74,7 +74,7 @@ class RunAutograderTest {
 
     @Test
     void takesWhatLiesInTheFolderThatSubmitWrites() throws Exception {
-        course("zookeeper/tree", 60);
+        course("zookeeper/tree");
         Path track = Files.createDirectories(root.resolve("submission/submission/zookeeper"));
         Files.writeString(track.resolve("tree.jsh"), "zk ls /");
         grader.handOut("gradescope", Case.PASS);
@@ -86,7 +86,7 @@ class RunAutograderTest {
 
     @Test
     void unknownIsSaidToStaff() throws Exception {
-        course("zookeeper/tree zookeeper/odd", 60);
+        course("zookeeper/tree zookeeper/odd");
         grader.handOut("gradescope", Case.UNKNOWN);
 
         assertThat(run()).startsWith("UNKNOWN: some checks could not be judged").endsWith("exit 0");
@@ -94,10 +94,10 @@ class RunAutograderTest {
 
     @Test
     void theDeadlineKeepsWhatThereWasAndSaysSo() throws Exception {
-        course("zookeeper/tree zookeeper/slow", 2);
+        course("zookeeper/tree zookeeper/slow");
         grader.handOut("gradescope", Case.PASS);
 
-        assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 2 s");
+        assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 3600 s");
 
         assertThat(results().path("score").asDouble()).isEqualTo(10);
         assertThat(results().path("output").asString()).startsWith("Not everything could be judged. That is not your");
@@ -105,7 +105,7 @@ class RunAutograderTest {
 
     @Test
     void theDeadlineBeforeAnythingWasJudgedLeavesAFileAllTheSame() throws Exception {
-        course("zookeeper/slow zookeeper/tree", 1);
+        course("zookeeper/slow zookeeper/tree");
         grader.handOut("gradescope", Case.PASS);
 
         run();
@@ -116,7 +116,7 @@ class RunAutograderTest {
 
     @Test
     void whatTheLastSubmissionScoredStandsIfNothingCanBeJudged() throws Exception {
-        course("zookeeper/broken kafka/acks", 60);
+        course("zookeeper/broken kafka/acks");
         lastSubmission();
 
         run();
@@ -129,11 +129,11 @@ class RunAutograderTest {
 
     @Test
     void whatTheDeadlineCutsOffHasTheScoreOfTheLastSubmission() throws Exception {
-        course("zookeeper/tree kafka/acks zookeeper/slow", 2);
+        course("zookeeper/tree kafka/acks zookeeper/slow");
         lastSubmission();
         grader.handOut("gradescope", Case.PASS);
 
-        assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 2 s");
+        assertThat(run()).contains("UNKNOWN: not everything was judged: the deadline of 3600 s");
 
         assertThat(results().path("score").asDouble()).isEqualTo(11);
         assertThat(results().path("output").asString()).startsWith("Not everything could be judged.");
@@ -156,7 +156,7 @@ class RunAutograderTest {
 
     @Test
     void aGraderThatWritesNothingIsTrouble() throws Exception {
-        course("zookeeper/tree", 60);
+        course("zookeeper/tree");
 
         assertThat(run()).contains("UNKNOWN: not everything was judged: no results of zookeeper/tree");
         assertThat(results().path("output").asString()).startsWith("This run could not be completed.");
@@ -164,7 +164,7 @@ class RunAutograderTest {
 
     @Test
     void troubleWithOneExerciseLeavesTheOthers() throws Exception {
-        course("zookeeper/tree zookeeper/broken zookeeper/lock", 60);
+        course("zookeeper/tree zookeeper/broken zookeeper/lock");
         grader.handOut("gradescope", Case.PASS);
 
         assertThat(run())
@@ -182,10 +182,14 @@ class RunAutograderTest {
                 root.resolve("source").resolve("run_autograder").toString());
     }
 
-    private void course(String exercises, int deadline) throws IOException {
-        Files.writeString(
-                root.resolve("source").resolve("course.conf.sh"),
-                "exercises='" + exercises + "'\ndeadline=" + deadline + "\noptions=--trust\n");
+    /** The script's clock stands still, except that one second is left when the exercise that hangs has its turn. */
+    private void course(String exercises) throws IOException {
+        Files.writeString(root.resolve("source").resolve("course.conf.sh"), """
+                exercises='%s'
+                deadline=3600
+                options=--trust
+                date() { case ${exercise:-} in *slow) echo 3599 ;; *) echo 0 ;; esac; }
+                """.formatted(exercises));
     }
 
     private JsonNode results() throws IOException {

@@ -16,8 +16,8 @@ class PlainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\u0090", "\u001b]", "\u009b1", "\u001b ", "\u001b]\u009f"})
-    @Timeout(5)
+    @Timeout(60) // Linear time is far below this on any machine, and quadratic time far above.
     void aTextOfNothingButBeginningsIsReadOnce(String beginning) {
-        assertThat(Plain.text(beginning.repeat(20_000))).doesNotContain("\u001b");
+        assertThat(Plain.text(beginning.repeat(200_000))).doesNotContain("\u001b");
     }
 }

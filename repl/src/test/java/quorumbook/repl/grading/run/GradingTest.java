@@ -111,9 +111,10 @@ class GradingTest {
     @Test
     void givesUpAnExaminerThatDoesNotComeBack() throws Exception {
         List<AttemptResult> results = grading(Duration.ofMillis(500))
-                .grade(List.of(paper("ana", "hangs"), paper("ben", "right")), 1, this::shape);
+                .grade(List.of(paper("ana", "hangs"), paper("ben", "hangs")), 1, this::shape);
 
-        assertThat(outcomes(results)).containsExactlyInAnyOrder(Outcome.UNKNOWN, Outcome.PASS);
+        assertThat(outcomes(results)).containsExactly(Outcome.UNKNOWN, Outcome.UNKNOWN);
+        assertThat(pretended.hired).isGreaterThan(1);
     }
 
     @Test

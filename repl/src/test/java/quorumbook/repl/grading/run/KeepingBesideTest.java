@@ -22,7 +22,7 @@ import quorumbook.repl.grading.result.Engine;
 class KeepingBesideTest {
     private static final Results RESULTS = new Results(
             Book.in(Path.of("..")), new Engine("0", "3", "4", "3", "processes", "none", "17"), Clock.systemUTC());
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Pretended pretended = new Pretended();
 

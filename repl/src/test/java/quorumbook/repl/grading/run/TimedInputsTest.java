@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Patience;
@@ -21,12 +19,12 @@ import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.InputRunner;
 
 class TimedInputsTest {
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final ManualScheduler clock = new ManualScheduler();
     private final Lines lines = new Lines();
 
     /** On a machine that gives everybody all, however busy the one is that runs this test. */
     private static Patience fair() {
-        return Patience.begin(() -> Duration.ZERO, Pace.by(new Free()));
+        return Patience.begin(() -> Duration.ZERO, Pace.by(new Shared(1)));
     }
 
     /** On a machine that gives nobody anything. */
@@ -90,7 +88,7 @@ class TimedInputsTest {
     @Test
     void anInputThatHangsUnderSteadyLoadIsStoppedOnceItHasHadItsChance() {
         TimedInputs inputs = new TimedInputs(
-                lines, clock, Limits.usual(), () -> Patience.begin(() -> Duration.ZERO, Pace.by(new SteadilyBusy())));
+                lines, clock, Limits.usual(), () -> Patience.begin(() -> Duration.ZERO, Pace.by(new Shared(12))));
 
         inputs.run("// time limit: 1 s\nhang\nnext");
 
@@ -173,12 +171,16 @@ class TimedInputsTest {
         }
     }
 
-    /** Leaves a twelfth of a processor for one more. */
-    private static final class SteadilyBusy implements Pace.Clocks {
-        private static final int OTHERS = 11;
+    /** So many threads share one processor. */
+    private static final class Shared implements Pace.Clocks {
         private static final long LOOK = Duration.ofMillis(600).toNanos();
 
+        private final int threads;
         private long now;
+
+        Shared(int threads) {
+            this.threads = threads;
+        }
 
         @Override
         public synchronized long nanos() {
@@ -188,18 +190,11 @@ class TimedInputsTest {
 
         @Override
         public synchronized long cpuNanos() {
-            return now / (OTHERS + 1);
+            return now / threads;
         }
     }
 
     /** Each look at it takes a second, and nobody computes meanwhile. */
-    private static final class Free implements Pace.Clocks {
-        @Override
-        public long cpuNanos() {
-            return System.nanoTime();
-        }
-    }
-
     private static final class Busy implements Pace.Clocks {
         private long now;
 
@@ -219,18 +214,18 @@ class TimedInputsTest {
     private final class Lines implements InputRunner {
         final List<String> done = new ArrayList<>();
         Runnable after = () -> {};
-        private final CountDownLatch interrupted = new CountDownLatch(1);
+        private boolean interrupted;
 
         @Override
         public Turn submit(String input) {
             if (input.startsWith("hang")) {
-                await(interrupted);
+                clock.advanceUntil(() -> interrupted);
                 done.add("hang, stopped");
             } else {
                 if (input.equals("late")) {
-                    CountDownLatch later = new CountDownLatch(1);
-                    Future<?> unused = clock.schedule(later::countDown, 1100, TimeUnit.MILLISECONDS);
-                    await(later);
+                    AtomicBoolean later = new AtomicBoolean();
+                    Future<?> unused = clock.schedule(() -> later.set(true), 1100, TimeUnit.MILLISECONDS);
+                    clock.advanceUntil(later::get);
                 }
                 done.add(input);
             }
@@ -238,17 +233,9 @@ class TimedInputsTest {
             return input.equals("wrong") ? Turn.FAILED : Turn.DONE;
         }
 
-        private void await(CountDownLatch latch) {
-            try {
-                latch.await();
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-
         @Override
         public void interrupt() {
-            interrupted.countDown();
+            interrupted = true;
         }
 
         @Override
