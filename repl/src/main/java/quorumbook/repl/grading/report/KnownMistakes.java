@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.grading.result.AttemptResult;
 
@@ -23,10 +25,13 @@ public final class KnownMistakes {
     private static final String PAGE = ".page.txt";
 
     /** By exercise, and then by what they are known by: several may be told apart by nothing that a check has seen. */
-    private final Map<String, Map<Fingerprint, List<Mistake>>> mistakes;
+    private final Map<String, Map<Fingerprint, List<Mistake>>> mistakes = new ConcurrentHashMap<>();
 
-    private KnownMistakes(Map<String, Map<Fingerprint, List<Mistake>>> mistakes) {
-        this.mistakes = mistakes;
+    /** By exercise. A folder is read when it is first needed, because most runs grade only a few exercises. */
+    private final Map<String, Path> folders;
+
+    private KnownMistakes(Map<String, Path> folders) {
+        this.folders = folders;
     }
 
     /**
@@ -40,26 +45,26 @@ public final class KnownMistakes {
 
     /** @throws IllegalArgumentException if the folder holds no wrong answer: it is not the one that was meant */
     public static KnownMistakes in(Path folder) {
-        Map<String, Map<Fingerprint, List<Mistake>>> mistakes = new LinkedHashMap<>();
+        Map<String, Path> folders = new LinkedHashMap<>();
         for (Path track : within(folder)) {
             for (Path exercise : within(track)) {
-                Map<Fingerprint, List<Mistake>> known = of(exercise.resolve("wrong"));
-                if (!known.isEmpty()) {
-                    mistakes.put(track.getFileName() + "/" + exercise.getFileName(), known);
+                Path wrong = exercise.resolve("wrong");
+                if (within(wrong).stream().anyMatch(file -> file.toString().endsWith(PAGE))) {
+                    folders.put(track.getFileName() + "/" + exercise.getFileName(), wrong);
                 }
             }
         }
-        if (mistakes.isEmpty()) {
+        if (folders.isEmpty()) {
             throw new IllegalArgumentException("There are no wrong answers in " + folder
                     + ". Name the folder of answers, which has zookeeper/tree/wrong in it, or none.");
         }
-        return new KnownMistakes(mistakes);
+        return new KnownMistakes(folders);
     }
 
     /** These and those of further exercises. */
     public KnownMistakes and(KnownMistakes more) {
-        Map<String, Map<Fingerprint, List<Mistake>>> all = new LinkedHashMap<>(mistakes);
-        all.putAll(more.mistakes);
+        Map<String, Path> all = new LinkedHashMap<>(folders);
+        all.putAll(more.folders);
         return new KnownMistakes(all);
     }
 
@@ -72,6 +77,19 @@ public final class KnownMistakes {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the answers in " + folder, e);
         }
+    }
+
+    private Map<Fingerprint, List<Mistake>> ofExercise(String exercise) {
+        return mistakes.computeIfAbsent(exercise, id -> {
+            Path folder = folders.get(id);
+            try {
+                return folder == null ? Map.of() : of(folder);
+            } catch (UncheckedIOException e) {
+                // The pages still name the checks that fail.
+                Unexpected.log("The wrong answers of " + id + " cannot be read.", e);
+                return Map.of();
+            }
+        });
     }
 
     private static Map<Fingerprint, List<Mistake>> of(Path folder) {
@@ -120,13 +138,13 @@ public final class KnownMistakes {
     /** The wrong answers of an exercise, by their {@link MistakeDigest}. */
     public Map<String, List<Mistake>> byDigest(String exercise) {
         Map<String, List<Mistake>> found = new LinkedHashMap<>();
-        mistakes.getOrDefault(exercise, Map.of())
+        ofExercise(exercise)
                 .forEach((fingerprint, alike) -> found.put(MistakeDigest.of(fingerprint), List.copyOf(alike)));
         return found;
     }
 
     /** The wrong answers that fail the same checks with the same evidence: none, one, or some that cannot be told apart. */
     List<Mistake> like(AttemptResult result) {
-        return mistakes.getOrDefault(result.exercise(), Map.of()).getOrDefault(Fingerprint.of(result), List.of());
+        return ofExercise(result.exercise()).getOrDefault(Fingerprint.of(result), List.of());
     }
 }
