@@ -2,6 +2,8 @@ package quorumbook.repl.page.timeline;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +30,7 @@ final class Telling {
             Set.of(Verb.ISOLATED));
 
     private final History history;
-    private final List<Break> breaks;
+    private final Map<String, Set<Event>> evidenceByClaim = new LinkedHashMap<>();
     private final List<Moment> moments = new ArrayList<>();
     private final Stretches stretches = new Stretches();
     private final Servers servers = new Servers(stretches);
@@ -40,7 +42,11 @@ final class Telling {
     /** @param history in the order of time */
     Telling(History history, List<Break> breaks) {
         this.history = history;
-        this.breaks = breaks;
+        for (Break each : breaks) {
+            evidenceByClaim
+                    .computeIfAbsent(each.claim(), claim -> new HashSet<>())
+                    .addAll(each.events());
+        }
         this.clients = new Clients(history.events(), stretches);
     }
 
@@ -90,10 +96,9 @@ final class Telling {
     }
 
     private List<String> broken(List<Event> told) {
-        return breaks.stream()
-                .filter(each -> each.events().stream().anyMatch(told::contains))
-                .map(Break::claim)
-                .distinct()
+        return evidenceByClaim.entrySet().stream()
+                .filter(each -> told.stream().anyMatch(each.getValue()::contains))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
