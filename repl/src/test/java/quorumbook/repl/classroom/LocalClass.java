@@ -1,5 +1,6 @@
 package quorumbook.repl.classroom;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -8,6 +9,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +24,7 @@ import quorumbook.repl.classroom.server.ClassroomServer;
 import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.net.http.Secrets;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The teacher's two servers in the test's JVM, on loopback. */
 public final class LocalClass implements AutoCloseable {
@@ -49,11 +53,37 @@ public final class LocalClass implements AutoCloseable {
                 PrivateFiles.write(folder.resolve(each.getKey()), each.getValue());
             }
             server = start(Optional.of(0));
-            for (String name : List.of("private/settings.json", "private/server.p12")) {
-                KEY_FILES.putIfAbsent(name, Files.readAllBytes(folder.resolve(name)));
+            if (KEY_FILES.isEmpty()) {
+                byte[] settings = Files.readAllBytes(folder.resolve("private/settings.json"));
+                String password = JsonMapper.shared()
+                        .readTree(settings)
+                        .path("keyStorePassword")
+                        .asString();
+                KEY_FILES.put("private/settings.json", settings);
+                KEY_FILES.put(
+                        "private/server.p12",
+                        quickToOpen(folder.resolve("private/server.p12"), password.toCharArray()));
             }
         }
         warnings.clear();
+    }
+
+    /** Hashing the password of a PKCS #12 file would be most of each start. The JDK also reads JKS, which does not stretch it. */
+    private static byte[] quickToOpen(Path keyStore, char[] password) throws IOException {
+        try {
+            KeyStore.PasswordProtection protection = new KeyStore.PasswordProtection(password);
+            KeyStore copy = KeyStore.getInstance("JKS");
+            copy.load(null, null);
+            copy.setEntry(
+                    "server",
+                    KeyStore.getInstance(keyStore.toFile(), password).getEntry("server", protection),
+                    protection);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            copy.store(bytes, password);
+            return bytes.toByteArray();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
     }
 
     private ClassroomServer start(Optional<Integer> port) throws IOException, InterruptedException {

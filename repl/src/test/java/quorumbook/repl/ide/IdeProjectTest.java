@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,16 +39,28 @@ class IdeProjectTest {
             .toList();
 
     @TempDir
+    static Path original;
+
+    @TempDir
     Path temporary;
 
     private Path folder;
     private Path lock;
 
+    @BeforeAll
+    static void writeOnce() throws IOException {
+        new IdeProject(original.resolve("my project")).write(BOOK, HOME);
+    }
+
     @BeforeEach
-    void write() throws IOException {
+    void copy() throws IOException {
         folder = temporary.resolve("my project");
         lock = folder.resolve("src/main/java/zookeeper/LockSolution.java");
-        new IdeProject(folder).write(BOOK, HOME);
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, temporary.resolve(original.relativize(file)));
+            }
+        }
     }
 
     private List<String> sources(String under) throws IOException {
