@@ -167,6 +167,12 @@
                 <version>${kafka.version}</version>
             </dependency>
             <dependency>
+                <!-- No module uses it. Kafka 4 has no such artifact, so Dependabot proposes only 3.9 patches for this property. -->
+                <groupId>org.apache.kafka</groupId>
+                <artifactId>kafka-log4j-appender</artifactId>
+                <version>${kafka-zk.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>org.xerial.snappy</groupId>
                 <artifactId>snappy-java</artifactId>
                 <version>${snappy.version}</version>

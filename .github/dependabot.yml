@@ -5,7 +5,9 @@ updates:
     schedule:
       interval: monthly
     exclude-paths:
-      - labs/servers/kafka-3/** # Kafka 3.9 is the last that runs on ZooKeeper, and its libraries must fit it.
+      # Kafka 3.9 is the last that runs on ZooKeeper, and its libraries must fit it.
+      # Its own patches are proposed through kafka-log4j-appender in pom.xml.
+      - labs/servers/kafka-3/**
     groups:
       servers: # Run .ci/upgrade on this pull request: see docs/testing.md.
         patterns: ['org.apache.kafka:*', 'org.apache.zookeeper:*']
@@ -14,6 +16,10 @@ updates:
         exclude-patterns: ['org.apache.kafka:*', 'org.apache.zookeeper:*']
         update-types: [minor, patch]
     ignore:
+      # These stay at the versions that ZooKeeper's own POM names.
+      - dependency-name: 'ch.qos.logback:*'
+      - dependency-name: 'io.dropwizard.metrics:*'
+      - dependency-name: commons-cli:commons-cli
       # These need Java 21.
       - dependency-name: com.google.errorprone:error_prone_core
         versions: ['>= 2.43']

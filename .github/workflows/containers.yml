@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, ubuntu-24.04-arm]
+        os: [ubuntu-26.04, ubuntu-26.04-arm] # These have Docker 29; the images of 24.04 have 28.
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
